@@ -41,7 +41,7 @@ download() (
     # shellcheck disable=SC2086 # a list of options
     "$JAVA_HOME/bin/java" ${MAVEN_OPTS-} "$wrapper/Download.java" "$url" \
         "$(property distributionSha256Sum)" "$work/maven.tar.gz" || {
-        echo "set MVNW_REPOURL to a mirror, or use an installed mvn 3.8 or newer" >&2
+        echo "set MVNW_REPOURL to a mirror, or use an installed mvn 3.10 or newer" >&2
         exit 1
     }
     tar -C "$work" -xzf "$work/maven.tar.gz"

@@ -123,8 +123,8 @@
     <dnsjava.version>3.7.1</dnsjava.version>
     <gson.version>2.15.0</gson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus.version>10.11.1</nimbus.version>
-    <aws.version>2.61.7</aws.version>
+    <nimbus.version>10.11.2</nimbus.version>
+    <aws.version>2.61.10</aws.version>
     <tink.version>1.24.0</tink.version>
     <!-- 11.14.0 keeps deleted rows after the release of their snapshot; see SpaceReclaimerTest. -->
     <rocksdb.version>11.13.2</rocksdb.version>
@@ -134,7 +134,7 @@
     <eclipse-collections.version>13.0.0</eclipse-collections.version>
     <perfmark.version>0.27.0</perfmark.version>
     <lz4.version>1.17.1</lz4.version>
-    <jline.version>4.7.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <ascii-table.version>1.13.0</ascii-table.version>
@@ -143,18 +143,18 @@
     <!-- Also in kv.admin.web.Files and tests/scripts/package.json. -->
     <uplot.version>1.6.30</uplot.version>
     <!-- Also in tests/scripts/package.json. -->
-    <ace.version>1.41.0</ace.version>
+    <ace.version>1.44.0</ace.version>
     <re2j.version>1.9</re2j.version>
     <kubernetes.version>27.0.1</kubernetes.version>
     <simpleclient.version>0.16.0</simpleclient.version>
     <slf4j.version>2.0.20</slf4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <playwright.version>1.64.0</playwright.version>
+    <playwright.version>1.66.1</playwright.version>
     <axe.version>4.11.3</axe.version>
-    <japicmp.version>0.27.0</japicmp.version>
+    <japicmp.version>1.1.0</japicmp.version>
     <checkstyle.version>14.6.0</checkstyle.version>
-    <pitest.version>1.30.2</pitest.version>
+    <pitest.version>1.31.0</pitest.version>
     <pitest-junit.version>1.2.3</pitest-junit.version>
     <fray.version>0.9.2</fray.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -170,11 +170,11 @@
     <deploy-plugin.version>3.2.0</deploy-plugin.version>
     <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
     <moditect.version>1.3.0.Final</moditect.version>
-    <!-- The newest versions of these four need Maven 3.9, and Debian 12 has Maven 3.8. -->
-    <surefire.version>3.6.1</surefire.version>
-    <exec-plugin.version>3.6.4</exec-plugin.version>
-    <source-plugin.version>3.4.0</source-plugin.version>
-    <protobuf-plugin.version>3.10.3</protobuf-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <surefire.version>3.7.0</surefire.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
+    <source-plugin.version>3.5.0</source-plugin.version>
+    <protobuf-plugin.version>5.1.14</protobuf-plugin.version>
   </properties>
 
   <dependencyManagement>
@@ -654,24 +654,22 @@
     <plugins>
       <!-- Modules inherit this order, and must clean before the other steps of a phase. -->
       <plugin><artifactId>maven-clean-plugin</artifactId></plugin>
-      <!--
-        Selects an installed JDK 25, unless Maven itself runs on one; see the profile jdk25.
-
-        The plugin is not marked as thread-safe. It searches for JDKs in this project, before any
-        two modules run in parallel, so .mvn/jvm.config turns Maven's warning about it off.
-      -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>${toolchains-plugin.version}</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${enforcer-plugin.version}</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[25,26)</version>
-              <useJdk>IfMatch</useJdk>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>kvd is built with Maven 3.10 or newer. Run ./mvnw, which downloads it.</message>
+                </requireMavenVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -692,6 +690,36 @@
       <properties>
         <kvd.jdk.bin>${java.home}/bin/</kvd.jdk.bin>
       </properties>
+    </profile>
+    <!--
+      Selects an installed JDK 25. Maven warns that the plugin is not marked as thread-safe. That is
+      harmless: the plugin searches for JDKs in this project, before any two modules run in parallel.
+    -->
+    <profile>
+      <id>toolchain</id>
+      <activation>
+        <jdk>!25</jdk>
+      </activation>
+      <build>
+        <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-toolchains-plugin</artifactId>
+          <version>${toolchains-plugin.version}</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>select-jdk-toolchain</goal>
+              </goals>
+              <configuration>
+                <version>[25,26)</version>
+                <useJdk>IfMatch</useJdk>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Adds sources, Javadoc and the bundle's bill of materials: mvn -Partifacts install. -->
     <profile>

@@ -31,8 +31,8 @@ step() {
 }
 
 # package:program; the package is installed if the program is missing
-debian_programs='maven:mvn etcd-server:etcd etcd-client:etcdctl chromium:chromium tmux:tmux curl:curl
-    python3:python3 strace:strace util-linux:prlimit shellcheck:shellcheck
+debian_programs='etcd-server:etcd etcd-client:etcdctl chromium:chromium tmux:tmux curl:curl
+    strace:strace util-linux:prlimit shellcheck:shellcheck
     iproute2:ip openssl:openssl prometheus:promtool locales:locale-gen nginx:nginx'
 
 install_debian_packages() {
@@ -71,24 +71,30 @@ provide() {
     [ "$path" = "$work/bin/$program" ] || ln -sf "$(realpath -s "$path")" "$work/bin/$program"
 }
 
-# ESLint needs Node.js 20.19, 22.13 or 24, and Playwright needs 20. Debian 12 has 18.
-has_suitable_node() {
-    command -v npm >/dev/null && node -e '
-        const [major, minor] = process.versions.node.split(".").map(Number);
-        process.exit(major >= 24 || minor >= { 20: 19, 22: 13 }[major] ? 0 : 1)'
+has_nodejs() {
+    command -v npm >/dev/null && node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)'
 }
 
-# Puts the node and npm of conda-forge on the PATH, unless the installed ones will do.
-provide_node() {
-    has_suitable_node && return
-    if micromamba create -q -y -p "$work/nodejs" -c conda-forge nodejs=24 >"$work/conda.log" 2>&1; then
-        ln -s "$work"/nodejs/bin/{node,npm} "$work/bin" && hash -r
+has_python() { python3 -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 15))' 2>/dev/null; }
+
+# provide_version PACKAGE VERSION PROGRAM...: puts the programs of conda-forge's package on the PATH,
+# unless the function has_PACKAGE accepts the installed ones. Those of Debian are too old.
+provide_version() {
+    local package=$1 version=$2 program
+    shift 2
+    "has_$package" && return
+    if micromamba create -q -y -p "$work/$package" -c conda-forge "$package=$version" \
+        >"$work/conda.log" 2>&1; then
+        for program; do ln -s "$work/$package/bin/$program" "$work/bin"; done
+        hash -r
     else
         tail -n 20 "$work/conda.log" >&2
     fi
-    has_suitable_node || problem "Node.js is missing or too old: install Node.js 24 with npm, or" \
-        "micromamba, which takes it from conda-forge's nodejs"
+    "has_$package" || problem "$1 is missing or too old: install $package $version, or" \
+        "micromamba, which takes it from conda-forge"
 }
+
+provide_interpreters() { provide_version nodejs 26 node npm && provide_version python 3.15 python3; }
 
 # Sets $jdk21 to the home of a JDK 21: the one in KVD_JDK_21, or else that of conda-forge.
 provide_jdk21() {

@@ -45,7 +45,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protoc.version}</protocVersion>
+          <protoc>${protoc.version}</protoc>
           <failOnMissingSources>false</failOnMissingSources>
         </configuration>
         <executions>

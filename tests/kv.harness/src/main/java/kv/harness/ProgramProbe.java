@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/// Tries what the tests need from a program, of which common systems have an unsuitable version.
+/// Checks what the tests need from a program, of which common systems have an unsuitable version.
 ///
 /// @param need what the user has to install
 /// @param script a shell script that gets the program as `$1`, and runs in an empty folder
@@ -24,14 +24,13 @@ public record ProgramProbe(String need, String script) {
                         -newkey ec -pkeyopt ec_paramgen_curve:P-256
                     "$@" -keyout ca.key -out ca.pem
                     "$@" -keyout leaf.key -CA ca.pem -CAkey ca.key"""),
-            // Playwright itself goes by the version.
-            "node", new ProgramProbe("Node.js 20 or later",
-                    "[ \"$(\"$1\" --version | tr -d v | cut -d . -f 1)\" -ge 20 ]"),
+            "node", new ProgramProbe("Node.js 26 or later",
+                    "[ \"$(\"$1\" --version | tr -d v | cut -d . -f 1)\" -ge 26 ]"),
             "chromium", new ProgramProbe("a Chromium that starts", "\"$1\" --version"),
             "tmux", new ProgramProbe("tmux 2.9 or later",
                     "\"$1\" -S socket -f /dev/null start \\; list-commands | grep resize-window"),
-            "python3", new ProgramProbe("Python 3.7 or later",
-                    "\"$1\" -c 'import subprocess; subprocess.run(\"true\", text=True)'"),
+            "python3", new ProgramProbe("Python 3.15 or later",
+                    "\"$1\" -c 'import sys; sys.exit(sys.version_info < (3, 15))'"),
             "dpkg-deb", new ProgramProbe("dpkg 1.19 or later",
                     "\"$1\" --help | grep -e --root-owner-group"),
             // Tests use the v2 API and the tools of this version. -Dkvd.etcd names a newer one.

@@ -17,15 +17,15 @@ class ProgramProbeIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            node    | echo v18.20.4                     | Node.js 20 or later
-            node    | echo v20.0.0                      |
+            node    | echo v24.11.0                     | Node.js 26 or later
+            node    | echo v26.0.0                      |
             openssl | case $* in *-CA*) exit 1; esac    | OpenSSL 3 or later
             openssl | case $* in *-noenc*) exit 1; esac | OpenSSL 3 or later
             openssl | true                              |
             tmux    | echo resize-pane                  | tmux 2.9 or later
             etcd    | echo etcd Version: 3.3.25         | etcd 3.4
             etcd    | echo etcd Version: 3.4.23         |
-            python3 | exit 1                            | Python 3.7 or later
+            python3 | exit 1                            | Python 3.15 or later
             other   | exit 1                            |
             """)
     void namesWhatAnUnsuitableProgramLacks(String name, String script, String need,

@@ -32,8 +32,8 @@ public final class OutsideMaven {
             Pattern.compile("</parent>.*?<artifactId>(.+?)</artifactId>", Pattern.DOTALL);
     private static final Pattern VERSION = Pattern.compile("<version>(.+?)</version>");
 
-    /// Maven settings that use the user's local repository as a remote one, because Maven 3.8
-    /// cannot chain local repositories. Snapshots are off, because they may be from an older build.
+    /// Maven settings that use the user's local repository as a remote one. Snapshots are off,
+    /// because they may be from an older build.
     private static final String SETTINGS = """
             <settings>
               <profiles>
