@@ -16,6 +16,7 @@ import sys
 import time
 
 SECCOMP, FSYNC, FDATASYNC = {"x86_64": (317, 74, 75), "aarch64": (277, 82, 83)}[platform.machine()]
+PIDFD_OPEN = 434
 NO_NEW_PRIVS, SET_MODE_FILTER = 38, 1
 # Without WAIT_KILLABLE_RECV, each signal of a runtime would begin the delay anew.
 NEW_LISTENER, WAIT_KILLABLE_RECV = 8, 32
@@ -67,7 +68,8 @@ def release(listener, waiting, setting):
 
 
 def main():
-    program = os.pidfd_open(os.getpid())
+    # Portable builds of Python lack os.pidfd_open.
+    program = ctypes.CDLL(None).syscall(PIDFD_OPEN, os.getpid(), 0)
     listener = intercept_syncs()
     if os.fork():
         os.execvp(sys.argv[2], sys.argv[2:])
