@@ -150,7 +150,8 @@
     <slf4j.version>2.0.20</slf4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <playwright.version>1.66.1</playwright.version>
+    <!-- Newer versions send a command that Firefox ESR 153 lacks; see FirefoxIT. -->
+    <playwright.version>1.64.0</playwright.version>
     <axe.version>4.11.3</axe.version>
     <japicmp.version>1.1.0</japicmp.version>
     <checkstyle.version>14.6.0</checkstyle.version>
