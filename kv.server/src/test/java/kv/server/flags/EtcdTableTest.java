@@ -80,7 +80,7 @@ class EtcdTableTest {
 
     private static String metric(String name, String code) throws IOException {
         if (name.startsWith("etcd_grpc_proxy_")) {
-            return "absent: of the gRPC proxy, not of a member";
+            return "absent: they measure the gRPC proxy, not a member";
         }
         boolean present = code.contains('"' + name + '"') || COMPOSED.entrySet().stream()
                 .anyMatch(entry -> name.matches(entry.getKey())
