@@ -47,6 +47,8 @@
         <configuration>
           <protoc>${protoc.version}</protoc>
           <failOnMissingSources>false</failOnMissingSources>
+          <!-- Their folders, such as health, would clash with the packages of a program. -->
+          <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
         </configuration>
         <executions>
           <execution>

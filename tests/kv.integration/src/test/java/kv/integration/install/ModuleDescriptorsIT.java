@@ -1,5 +1,6 @@
 package kv.integration.install;
 
+import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -22,14 +23,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Compares the descriptors in `jlink/src/modules` with what `jdeps` finds in their libraries.
-/// jlink accepts a missing `requires`, and the code that needs it fails only when it runs.
+/// Checks the descriptors of the image's modules for faults that jlink accepts.
 @Tag("slow")
 class ModuleDescriptorsIT {
 
     private static final Path JLINK = Path.of(System.getProperty("kvd.root"), "jlink");
     private static final Pattern PACKAGE_USE = Pattern.compile("(?m)^ +(\\S+) +-> (\\S+)");
 
+    /// Compares the descriptors in `jlink/src/modules` with what `jdeps` finds in their libraries.
+    /// Code that lacks a `requires` fails only when it runs.
     @Test
     void eachLibraryReadsTheModulesThatItUses() {
         assertEquals(Set.of(), missingRequires(JLINK.resolve("target/mods"),
@@ -45,6 +47,16 @@ class ModuleDescriptorsIT {
                         "package rows; class Row { java.sql.Date date; }"));
         assertEquals(Set.of("library requires java.sql"),
                 missingRequires(modules, List.of("library")));
+    }
+
+    /// A folder of resources counts as a package. A modular program does not start if it has a
+    /// package of the same name, even if neither module exports it.
+    @Test
+    void ourModulesHaveOnlyPackagesBelowKv() {
+        assertEquals(Set.of("kv"), ModuleFinder.of(JLINK.resolve("target/mods")).findAll().stream()
+                .map(ModuleReference::descriptor).filter(module -> module.name().startsWith("kv."))
+                .flatMap(module -> module.packages().stream())
+                .map(name -> name.split("\\.")[0]).collect(toSet()));
     }
 
     /// A package that no module has belongs to an optional library, and is ignored.
