@@ -86,8 +86,9 @@ class TimelineDrillIT {
 
         wrong.kill();
         removeMember("m1");
-        // The event of m1's orderly stop was lost with the removed member.
-        events.allow("m2 and m3 (lost contact with|reached) m1.*", "m1 .* was removed.*");
+        // The event of m1's orderly stop was lost with the removed member. The removal can reach a
+        // member before that member has recorded the kill.
+        events.allow("(m2|m3|m2 and m3) (lost contact with|reached) m1.*", "m1 .* was removed.*");
         assertEquals("", events.errors());
     }
 
