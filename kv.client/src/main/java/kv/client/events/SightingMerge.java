@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import kv.api.events.EventKind;
 
 /// Joins the records that members have of the same event. Used by one thread.
@@ -12,8 +13,8 @@ final class SightingMerge {
 
     private final List<List<EventSighting>> events = new ArrayList<>();
     private final Map<EventKind, List<List<EventSighting>>> byKind = new EnumMap<>(EventKind.class);
-    /// The records of the newest start or end of each cluster-wide fault, by topic.
-    private final Map<String, List<EventSighting>> clusterStates = new HashMap<>();
+    /// The records of the newest start or end of each fault, by topic.
+    private final Map<String, List<EventSighting>> newestByTopic = new HashMap<>();
 
     private SightingMerge() {
     }
@@ -34,6 +35,9 @@ final class SightingMerge {
             case DATA_DISPUTED, DATA_UNDISPUTED -> addState("dispute", one);
             case BACKUP_FAILS, BACKUP_WORKS -> addState("backup", one);
             case BACKUP_WRITTEN -> endFailureOfBackup(one);
+            case CONTACT_LOST, NEVER_REACHED, CONTACT_BACK ->
+                    addOwnState("contact with " + one.subjectId(), one);
+            case NO_LEADER, HAS_LEADER -> addOwnState("leader", one);
             default -> addEvent(one);
         }
     }
@@ -41,16 +45,26 @@ final class SightingMerge {
     /// A cluster-wide fault is one event however many members report it, and lasts until any member
     /// sees its end.
     private void addState(String topic, EventSighting one) {
-        List<EventSighting> newest = clusterStates.get(topic);
-        if (newest != null && newest.getFirst().kind() == one.kind()) {
+        addToTopic(topic, one, newest -> true);
+    }
+
+    /// Each member begins and ends such a fault for itself. Its record can join only the newest
+    /// event of the topic: in an older event, the record would be listed before an earlier change.
+    private void addOwnState(String topic, EventSighting one) {
+        addToTopic(topic, one, newest -> belongsTo(one, newest));
+    }
+
+    private void addToTopic(String topic, EventSighting one, Predicate<List<EventSighting>> joins) {
+        List<EventSighting> newest = newestByTopic.get(topic);
+        if (newest != null && newest.getFirst().kind() == one.kind() && joins.test(newest)) {
             newest.add(one);
         } else {
-            clusterStates.put(topic, startEvent(one));
+            newestByTopic.put(topic, startEvent(one));
         }
     }
 
     private void endFailureOfBackup(EventSighting written) {
-        List<EventSighting> newest = clusterStates.get("backup");
+        List<EventSighting> newest = newestByTopic.get("backup");
         if (newest != null && newest.getFirst().kind() == EventKind.BACKUP_FAILS) {
             addState("backup",
                     written.corrected(EventKind.BACKUP_WORKS, written.time(), written.cause()));

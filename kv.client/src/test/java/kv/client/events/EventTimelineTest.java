@@ -61,6 +61,32 @@ class EventTimelineTest {
     }
 
     @Test
+    void aLossOfContactDoesNotJoinOneThatHasEnded() {
+        addAnswer(1, 0, "10 kind:lost,subject:9", "12 kind:back,subject:9,ms:2000");
+        addAnswer(2, 0, "15 kind:lost,subject:9", "18 kind:back,subject:9,ms:3000");
+        assertEvents("10 m1 lost contact with 9.", "12 m1 reached 9 again, after 2.0 s.",
+                "15 m2 lost contact with 9.", "18 m2 reached 9 again, after 3.0 s.");
+    }
+
+    @Test
+    void theReturnOfAnotherMemberDoesNotSplitALossOfContact() {
+        addAnswer(1, 0, "10 kind:lost,subject:9", "11 kind:back,subject:8,ms:2000");
+        addAnswer(2, 0, "12 kind:lost,subject:9");
+        assertEvents("10 m1 and m2 lost contact with 9.", "11 m1 reached 8 again, after 2.0 s.");
+    }
+
+    @Test
+    void aLackOfALeaderDoesNotJoinOneThatHasEnded() {
+        addAnswer(1, 0, "10 kind:no-leader,subject:1", "14 kind:has-leader,subject:1,ms:4000");
+        addAnswer(2, 0, "15 kind:no-leader,subject:2", "20 kind:has-leader,subject:2,ms:5000");
+        addAnswer(3, 0, "16 kind:no-leader,subject:3", "21 kind:has-leader,subject:3,ms:5000");
+        assertEvents("10 m1 had no leader, and could serve no writes.",
+                "14 m1 had a leader again, after 4.0 s.",
+                "15 m2 and m3 had no leader, and could serve no writes.",
+                "20 m2 and m3 had a leader again, after 5.0 s.");
+    }
+
+    @Test
     void theLogTellsALateAlarmFromANewOne() {
         String alarm = " kind:alarm,subject:1,detail:CORRUPT,";
         addAnswer(1, 0, "10" + alarm + "first:5,last:7");
