@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +33,9 @@ import kv.harness.RunningProcess;
 public final class PageCommands implements AutoCloseable {
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(5);
+    /// A change of the members that times out can still take effect, and each further try then
+    /// fails. On busy cores, the default of five seconds is too short.
+    private static final String PATIENT_CLIENT = "export ETCDCTL_COMMAND_TIMEOUT=30s; ";
     private static final Pattern FILE =
             Pattern.compile("Save this as\\s`(.+?)`:\\s+```\\w+\\n(.*?)```", Pattern.DOTALL);
     private static final Pattern VARIABLE_TEXT =
@@ -143,15 +148,18 @@ public final class PageCommands implements AutoCloseable {
     /// Repeats the next command under a heading until it succeeds and prints what the page shows.
     public String repeat(String heading) throws IOException {
         Step command = next(heading);
+        Set<String> lastLines = new LinkedHashSet<>();
         try {
             Await.until(command.line() + " prints " + command.output(), () -> {
-                RunningProcess process = launch(command.line());
-                return process.awaitExit(COMMAND_TIMEOUT) == 0
-                        && command.output().stream().allMatch(line ->
-                                pattern(applyReplacements(line)).matcher(process.log()).find());
+                RunningProcess process = launch(PATIENT_CLIENT + command.line());
+                int exitCode = process.awaitExit(COMMAND_TIMEOUT);
+                lastLines.add(process.log().strip().replaceFirst("(?s).*\n", ""));
+                return exitCode == 0 && command.output().stream().allMatch(line ->
+                        pattern(applyReplacements(line)).matcher(process.log()).find());
             });
         } catch (IOException e) {
-            throw new IOException(e.getMessage() + "; it printed\n" + started.getLast().log(), e);
+            throw new IOException(e.getMessage() + "; the tries ended with " + lastLines
+                    + ", and the last one printed\n" + started.getLast().log(), e);
         }
         return started.getLast().log();
     }
