@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /// Shows the screens of a terminal one after the other in an animated SVG image.
 final class Recording {
 
-    static final int COLUMNS = 88;
+    static final int COLUMNS = 100;
     static final int ROWS = 22;
 
     private static final int LINE = 18;
@@ -14,7 +14,7 @@ final class Recording {
     private static final double SECONDS = 1.6;
     private static final Pattern PART = Pattern.compile("\u001b\\[([\\d;]*)m|[^\u001b]+");
     private static final String IMAGE = """
-            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 770 %1$d" width="770">
+            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 872 %1$d" width="872">
             <title>A session of kvsh</title>
             <style>
             text { font: 14px Menlo, Consolas, monospace; fill: #d8dee9; white-space: pre }
@@ -23,7 +23,7 @@ final class Recording {
             g { animation: play %2$ds steps(%3$d) infinite }
             @keyframes play { to { transform: translateY(-%4$dpx) } }
             </style>
-            <rect width="770" height="%1$d" rx="8" fill="#1c2128"/>
+            <rect width="872" height="%1$d" rx="8" fill="#1c2128"/>
             <g xml:space="preserve">
             %5$s</g>
             </svg>
