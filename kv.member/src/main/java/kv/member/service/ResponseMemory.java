@@ -57,11 +57,6 @@ public final class ResponseMemory {
         return sizeBytes <= MemoryBudget.FREE_BYTES || !responses.scarce();
     }
 
-    /// Whether calls wait for memory, or would have to.
-    public boolean isScarce() {
-        return responses.scarce();
-    }
-
     /// The size that the next part of a response should not exceed.
     int maxPartBytes() {
         return Math.clamp((responses.limitBytes() - responses.usedBytes()) / FREE_MEMORY_DIVISOR,

@@ -6,11 +6,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -43,7 +41,6 @@ public final class LeaseRouting implements LeaderLeases {
             EnumSet.of(ErrorCode.LEADER_CHANGED, ErrorCode.NO_LEADER, ErrorCode.NOT_LEADER);
     /// A renewal that waits for the leader takes more than a kilobyte.
     private static final int MANY_RENEWALS = 2_048;
-    private static final int MAX_KEY_LISTS = 4;
     private static final String PROTOBUF = "application/protobuf";
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
@@ -54,9 +51,6 @@ public final class LeaseRouting implements LeaderLeases {
     private final Clock clock;
     private final long timeoutNs;
     private final AtomicInteger renewing = new AtomicInteger();
-    /// The size of a list of keys is unknown until the leader has sent it, so few are fetched at
-    /// a time, and only while there is memory for responses.
-    private final Semaphore keyLists = new Semaphore(MAX_KEY_LISTS);
     private final LeaderRoutes routes;
 
     /// @param times creates the responses if this member leads
@@ -135,28 +129,30 @@ public final class LeaseRouting implements LeaderLeases {
 
     /// Reports the remaining time of a lease, from this member or the leader.
     ///
-    /// @param missing creates the response for a lease that does not exist
+    /// A follower asks the leader only for the time, and lists the keys itself. It could not
+    /// reserve memory for the leader's list, whose size is unknown until the list has arrived.
     void timeToLive(CallContext call, LeaseTimeToLiveRequest request,
-            Supplier<LeaseTimeToLiveResponse> missing,
             Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
-        Done done = found -> answer.accept(found.status() == NOT_FOUND ? missing.get()
-                : LeaseTimeToLiveResponse.parseFrom(LeaseMessages.unwrap(found.body())));
+        Consumer<LeaseTimeToLiveResponse> withTime = request.getKeys()
+                ? time -> times.addKeys(call, request, time, answer, refused) : answer;
+        Done done = found -> {
+            if (found.status() == NOT_FOUND) {
+                answer.accept(times.missing(request));
+            } else {
+                withTime.accept(
+                        LeaseTimeToLiveResponse.parseFrom(LeaseMessages.unwrap(found.body())));
+            }
+        };
         ask(new Query(call, refused,
                 failed -> timeToLiveHere(call, request, answer, failed),
-                (query, leader) -> timeToLiveThere(request, query, leader.client(), done),
+                (query, leader) -> timeToLiveThere(request.getID(), query, leader.client(), done),
                 clock.nowNs() + timeoutNs));
     }
 
-    private void timeToLiveThere(
-            LeaseTimeToLiveRequest request, Query query, LeaseLeaderClient leader, Done done) {
-        if (request.getKeys() && (context.pool().memory().isScarce() || !keyLists.tryAcquire())) {
-            retry(query, leader.view());
-            return;
-        }
-        byte[] body = LeaseMessages.wrap(request);
-        await(query, leader.view(), leader.post("/leases/internal", PROTOBUF, body)
-                .whenComplete((answer, failure) -> keyLists.release(request.getKeys() ? 1 : 0)),
-                done);
+    private void timeToLiveThere(long leaseId, Query query, LeaseLeaderClient leader, Done done) {
+        byte[] body =
+                LeaseMessages.wrap(LeaseTimeToLiveRequest.newBuilder().setID(leaseId).build());
+        await(query, leader.view(), leader.post("/leases/internal", PROTOBUF, body), done);
     }
 
     @Override

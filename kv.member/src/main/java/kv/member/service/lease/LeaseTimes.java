@@ -72,13 +72,36 @@ public record LeaseTimes(ServiceContext context, LeaseLoop leases) {
             }
             response.setTTL(remainingNs / NS_PER_SECOND).setGrantedTTL(lease.grantedTtlSeconds());
             if (request.getKeys()) {
-                lessor.forEachKey(lease.id(), key -> {
-                    budget.take(key.length + KEY_BYTES);
-                    response.addKeys(ByteString.copyFrom(key));
-                });
+                listKeys(lessor, request.getID(), response, budget);
             }
         }
         return response.build();
+    }
+
+    /// Adds the keys of a lease to the leader's response, after a linearizable read. Reports the
+    /// lease as missing if it has ended since that response.
+    ///
+    /// @param call the response counts as its memory until its loop has taken it
+    void addKeys(CallContext call, LeaseTimeToLiveRequest request, LeaseTimeToLiveResponse time,
+            Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
+        Consumer<ReadBudget> read = budget -> {
+            Lessor lessor = context.view().get().lessor();
+            LeaseTimeToLiveResponse.Builder response = time.toBuilder();
+            listKeys(lessor, request.getID(), response, budget);
+            answer.accept(
+                    lessor.find(request.getID()).isPresent() ? response.build() : missing(request));
+        };
+        context.reads().linearizable(call,
+                () -> context.pool().memory().read(call, ReadLane.LARGE, read, refused),
+                refused);
+    }
+
+    private static void listKeys(Lessor lessor, long leaseId,
+            LeaseTimeToLiveResponse.Builder response, ReadBudget budget) {
+        lessor.forEachKey(leaseId, key -> {
+            budget.take(key.length + KEY_BYTES);
+            response.addKeys(ByteString.copyFrom(key));
+        });
     }
 
     /// Lists all leases. As in etcd, the first ones are those that expire first.

@@ -102,7 +102,7 @@ public final class ReplicatedLease implements LeaseService {
     @Override
     public void leaseTimeToLive(CallContext call, LeaseTimeToLiveRequest request,
             Reply<LeaseTimeToLiveResponse> reply) {
-        routing.timeToLive(call, request, () -> times.missing(request),
+        routing.timeToLive(call, request,
                 answer -> call.loop().execute(() -> complete(call, answer, reply)),
                 refusal -> call.loop().execute(() -> reply.fail(refusal)));
     }

@@ -91,8 +91,6 @@ class LeaderRequestsTest {
                 responses.stream().map(LeaseKeepAliveResponse::getTTL).toList());
     }
 
-    /// A follower fetches four lists of a lease's keys at a time. Requests that wait at the old
-    /// leader must no longer count towards that limit.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void timeToLiveGoesToTheSuccessor(boolean keys) {
