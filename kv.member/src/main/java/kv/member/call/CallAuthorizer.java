@@ -111,7 +111,8 @@ public record CallAuthorizer(CallerIdentifier callers, Supplier<ReadView> view, 
     /// they touch. Other calls pass even with an invalid token.
     ///
     /// Adding and updating members is not listed: etcd validates their URLs before it checks the
-    /// caller, so the cluster service does both.
+    /// caller, so the cluster service does both. The lease service checks the keys of leases on a
+    /// read thread, because a million keys would hold up the event loop.
     private static void require(TrackedCall call, Supplier<AccessCheck> access) {
         switch (call.request()) {
             case CompactionRequest request -> access.get().root();
@@ -129,16 +130,8 @@ public record CallAuthorizer(CallerIdentifier callers, Supplier<ReadView> view, 
             case MemberListRequest request -> access.get().identified();
             case LeaseGrantRequest request -> access.get().identified();
             case LeaseRevokeRequest request -> access.get().identified();
-            case LeaseTimeToLiveRequest lease -> {
-                access.get().identified();
-                if (lease.getKeys()) {
-                    access.get().leaseKeysReadable(lease.getID());
-                }
-            }
-            case LeaseLeasesRequest request -> {
-                access.get().identified();
-                access.get().leasesReadable();
-            }
+            case LeaseTimeToLiveRequest request -> access.get().identified();
+            case LeaseLeasesRequest request -> access.get().identified();
             case null -> {
                 if (call.method().equals(MaintenanceMethods.SNAPSHOT.fullName())) {
                     access.get().root();

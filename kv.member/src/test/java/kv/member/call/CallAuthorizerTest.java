@@ -1,5 +1,6 @@
 package kv.member.call;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -78,18 +79,19 @@ class CallAuthorizerTest {
         }
     }
 
+    /// `PermissionMatrixTest` shows that the lease service refuses these calls.
     @Test
-    void theKeysOfALeaseMustBeReadable() {
+    void theKeysOfALeaseAreNotCheckedOnTheEventLoop() {
         WriteTxn txn = store.begin(3, 1);
         txn.leaseGrant(1, 60);
         txn.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).setLease(1).build());
         txn.end();
         store.publish();
 
-        assertRefused(ErrorCode.PERMISSION_DENIED,
-                callOfAnn(LeaseLeasesRequest.getDefaultInstance()));
-        assertRefused(ErrorCode.PERMISSION_DENIED,
-                callOfAnn(LeaseTimeToLiveRequest.newBuilder().setID(1).setKeys(true).build()));
+        assertDoesNotThrow(
+                () -> authorizer.check(callOfAnn(LeaseLeasesRequest.getDefaultInstance())));
+        assertDoesNotThrow(() -> authorizer.check(
+                callOfAnn(LeaseTimeToLiveRequest.newBuilder().setID(1).setKeys(true).build())));
     }
 
     @Test

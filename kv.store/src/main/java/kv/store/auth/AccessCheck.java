@@ -193,14 +193,6 @@ public final class AccessCheck {
     }
 
     /// Checks listing the keys of a lease: the caller must be allowed to read all of them.
-    public void leaseKeysReadable(long id) {
-        if (!unlimited()) {
-            lessor.find(id).ifPresent(this::keysReadable);
-        }
-    }
-
-    /// Checks returning a lease's keys that another member may have sent: the caller must be
-    /// allowed to read all of them.
     public void leaseKeysReadable(List<ByteString> keys) {
         if (!unlimited()) {
             keys.forEach(key -> read(key, ByteString.EMPTY));

@@ -72,7 +72,6 @@ class AccessCheckTest {
                 AccessCheck::leasesReadable, access -> access.read(OWN, ByteString.EMPTY),
                 access -> access.put(PutRequest.newBuilder().setKey(OWN).build()),
                 access -> access.leaseKeysWritable(LEASE),
-                access -> access.leaseKeysReadable(LEASE),
                 access -> access.leaseKeysReadable(List.of(OTHER)));
         checks.forEach(check ->
                 assertRefused(ErrorCode.USER_EMPTY, () -> check.accept(txn.access(Identity.NONE))));
@@ -98,7 +97,6 @@ class AccessCheckTest {
         AccessCheck root = txn.access(new Identity("root", txn.users().revision() - 1));
         root.leasesReadable();
         root.leaseKeysWritable(LEASE);
-        root.leaseKeysReadable(LEASE);
         root.leaseKeysReadable(List.of(OTHER));
         assertRefused(ErrorCode.AUTH_OLD_REVISION, () -> root.read(OWN, ByteString.EMPTY));
         assertRefused(ErrorCode.AUTH_OLD_REVISION,

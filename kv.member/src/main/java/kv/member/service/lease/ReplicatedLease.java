@@ -102,23 +102,19 @@ public final class ReplicatedLease implements LeaseService {
     @Override
     public void leaseTimeToLive(CallContext call, LeaseTimeToLiveRequest request,
             Reply<LeaseTimeToLiveResponse> reply) {
-        routing.timeToLive(call, request,
-                answer -> call.loop().execute(() -> complete(call, answer, reply)),
+        routing.timeToLive(call, request, answer -> complete(call, answer, reply),
                 refusal -> call.loop().execute(() -> reply.fail(refusal)));
     }
 
-    /// Checks the permissions again and completes the call, because keys may have been attached to
-    /// the lease since the call was admitted.
+    /// Checks that the caller may read the listed keys, and completes the call. A response with
+    /// keys arrives on the read thread that has listed them, which handles the refusal.
     private void complete(CallContext call, LeaseTimeToLiveResponse answer,
             Reply<LeaseTimeToLiveResponse> reply) {
-        try {
-            if (answer.getKeysCount() > 0) {
-                context.viewFor(call, access -> access.leaseKeysReadable(answer.getKeysList()));
-            }
-            reply.complete(answer.toBuilder().setHeader(context.header()).build());
-        } catch (KvException refusal) {
-            reply.fail(refusal);
+        if (answer.getKeysCount() > 0) {
+            context.viewFor(call, access -> access.leaseKeysReadable(answer.getKeysList()));
         }
+        LeaseTimeToLiveResponse response = answer.toBuilder().setHeader(context.header()).build();
+        call.loop().execute(() -> reply.complete(response));
     }
 
     @Override
