@@ -19,7 +19,9 @@ import kv.api.KvException;
 import kv.api.method.Unary;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
+import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.api.pb.etcdserverpb.MemberPromoteRequest;
@@ -43,6 +45,8 @@ import kv.simulation.world.NetworkConditions;
 import kv.simulation.world.SimulatedCall;
 import kv.simulation.world.SimulatedNetwork;
 import kv.simulation.world.World;
+import kv.store.memory.MemoryShare;
+import kv.store.range.ReadBudget;
 import kv.store.schema.MemberRow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +54,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requests that a follower sends to the leader's peer port go to the successor of a silent leader
-/// as soon as the follower knows the successor. All times are simulated.
+/// as soon as the follower knows the successor. The follower lists the keys of a lease itself. All
+/// times are simulated.
 class LeaderRequestsTest {
 
     /// The time allowed for a request to reach the new leader: a few round trips, and less than the
@@ -59,6 +64,7 @@ class LeaderRequestsTest {
     private static final long SILENCE_MS = 4_000;
     private static final long LEASE = 7;
     private static final long TTL_SECONDS = 60;
+    private static final ByteString LEASED_KEY = ByteString.copyFromUtf8("k".repeat(20_000));
 
     private final World world = World.of(1);
     private final Cluster cluster = new Cluster(world, Settings.of(1).withMembers(5));
@@ -101,6 +107,43 @@ class LeaderRequestsTest {
                 .toList();
         awaitSuccessor();
         replies.forEach(reply -> assertEquals(TTL_SECONDS, result(reply).getGrantedTTL()));
+    }
+
+    /// Lists that nothing counted could fill the heap.
+    @Test
+    void theKeysOfALeaseWaitUntilTheMemoryForResponsesHasRoom() {
+        attachKey();
+        ReadBudget others = reserveAllButHalfOfTheKey();
+        AwaitedReply<LeaseTimeToLiveResponse> reply = askForKeys();
+        runFor(1_000);
+        assertFalse(reply.future().isDone());
+
+        others.close();
+        assertEquals(List.of(LEASED_KEY), await(reply).getKeysList());
+    }
+
+    @Test
+    void theKeysOfALeaseIncludeOneThatTheFollowerHasNotAppliedYet() {
+        follower.stallThread(2, TimeUnit.SECONDS.toNanos(2));
+        attachKey();
+
+        LeaseTimeToLiveResponse response = await(askForKeys());
+        assertEquals(List.of(LEASED_KEY), response.getKeysList());
+        assertEquals(TTL_SECONDS, response.getGrantedTTL());
+    }
+
+    /// Otherwise the lease would seem to be alive without its key, which it never was.
+    @Test
+    void aLeaseThatEndsBeforeItsKeysAreListedIsMissing() {
+        attachKey();
+        ReadBudget others = reserveAllButHalfOfTheKey();
+        AwaitedReply<LeaseTimeToLiveResponse> reply = askForKeys();
+        runFor(1_000);
+        await(send(LeaseService.class, LeaseService::leaseRevoke,
+                LeaseRevokeRequest.newBuilder().setID(LEASE).build()));
+        others.close();
+
+        assertEquals(-1, await(reply).getTTL());
     }
 
     @Test
@@ -164,6 +207,30 @@ class LeaderRequestsTest {
         awaitSuccessor();
 
         assertThrows(KvException.class, () -> result(reply));
+    }
+
+    private void attachKey() {
+        var reply = new AwaitedReply<PutResponse>();
+        cluster.services(leader).find(KvService.class).orElseThrow().put(
+                new SimulatedCall(leader.running().loop()),
+                PutRequest.newBuilder().setKey(LEASED_KEY).setLease(LEASE).build(), reply);
+        await(reply);
+    }
+
+    private AwaitedReply<LeaseTimeToLiveResponse> askForKeys() {
+        return send(LeaseService.class, LeaseService::leaseTimeToLive,
+                LeaseTimeToLiveRequest.newBuilder().setID(LEASE).setKeys(true).build());
+    }
+
+    private ReadBudget reserveAllButHalfOfTheKey() {
+        List<ReadBudget> reserved = new ArrayList<>();
+        follower.running().member().services().context().pool().memory().reserve(
+                new SimulatedCall(follower.running().loop()),
+                cluster.settings().memory().bytes(MemoryShare.RESPONSES) - LEASED_KEY.size() / 2,
+                reserved::add, refusal -> {
+                    throw refusal;
+                });
+        return reserved.getFirst();
     }
 
     private long addLearner() {
