@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
 import kv.store.index.IndexLoader;
@@ -38,6 +40,7 @@ final class Attachments {
     private long revision;
     private int removedBytes;
     private byte[] compacted = new byte[0];
+    private boolean released;
 
     /// The key index of the attachments and its newest revision.
     record State(IndexRoot root, long revision) {
@@ -125,8 +128,10 @@ final class Attachments {
         index.tighten(tight);
     }
 
-    /// Forgets all keys.
+    /// Forgets all keys. Later reads are refused, because a lease without keys would be a wrong
+    /// answer, and would pass every check of permissions.
     synchronized void release() {
+        released = true;
         index.release();
     }
 
@@ -137,6 +142,10 @@ final class Attachments {
     }
 
     synchronized State state() {
+        if (released) {
+            throw new KvException(StatusCode.UNAVAILABLE,
+                    "the member is loading a snapshot: try again, or use another member");
+        }
         return new State(index.freeze(), revision);
     }
 

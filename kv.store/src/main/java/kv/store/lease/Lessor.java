@@ -151,7 +151,8 @@ public final class Lessor {
         attachments = other.attachments;
     }
 
-    /// Forgets the keys of all leases, to make room for those that [#replaceBy] brings.
+    /// Forgets the keys of all leases, to make room for those that [#replaceBy] brings. Until
+    /// then, a read of a lease's keys throws a [KvException] with the status `UNAVAILABLE`.
     public void releaseKeys() {
         attachments.release();
     }

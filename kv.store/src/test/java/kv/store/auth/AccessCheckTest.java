@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.authpb.Permission;
 import kv.api.pb.authpb.UserAddOptions;
 import kv.api.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
@@ -36,8 +37,9 @@ class AccessCheckTest {
     private static final ByteString OWN = ByteString.copyFromUtf8("own");
     private static final ByteString OTHER = ByteString.copyFromUtf8("other");
 
-    private final WriteTxn txn = MvccStore.open(new HeapEngine(HeapState.EMPTY),
-            MvccOptions.defaults(), revision -> ResponseHeader.getDefaultInstance()).begin(1, 1);
+    private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
+            MvccOptions.defaults(), revision -> ResponseHeader.getDefaultInstance());
+    private final WriteTxn txn = store.begin(1, 1);
 
     @BeforeEach
     void addUsers() {
@@ -101,6 +103,19 @@ class AccessCheckTest {
         assertRefused(ErrorCode.AUTH_OLD_REVISION, () -> root.read(OWN, ByteString.EMPTY));
         assertRefused(ErrorCode.AUTH_OLD_REVISION,
                 () -> root.with(new AccessCheck.Scope(true, true, true)).leaseKeysWritable(LEASE));
+    }
+
+    @Test
+    void onlyRootMayUseLeasesWhileTheirKeysAreReleasedForASnapshot() {
+        store.lessor().releaseKeys();
+
+        List<Consumer<AccessCheck>> checks =
+                List.of(AccessCheck::leasesReadable, access -> access.leaseKeysWritable(LEASE));
+        for (Consumer<AccessCheck> check : checks) {
+            check.accept(as("root"));
+            assertEquals(StatusCode.UNAVAILABLE,
+                    assertThrows(KvException.class, () -> check.accept(as("ann"))).status());
+        }
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
@@ -25,6 +26,7 @@ import kv.api.spi.storage.Table;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.index.IndexRoot;
+import kv.store.lease.Lessor;
 import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 import kv.store.range.ReadBudget;
@@ -109,6 +111,21 @@ class StoredDataMemoryTest {
                     .next(1 << 20, ReadBudget.UNLIMITED).count()));
         });
         counts.forEach(count -> assertEquals(2 * KEYS, count.join()));
+    }
+
+    @Test
+    void refusesToListTheKeysOfALeaseUntilItHasTheIndexOfASnapshot() {
+        behind.apply(txn -> {
+            txn.leaseGrant(1, 60);
+            txn.put(PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("key0")).setLease(1).build());
+        });
+        Lessor lessor = behind.store.view().lessor();
+        assertEquals(1, lessor.keys(1).size());
+
+        install(() -> assertEquals(StatusCode.UNAVAILABLE,
+                assertThrows(KvException.class, () -> lessor.keys(1)).status()));
+        assertEquals(List.of(), lessor.keys(1), "the snapshot has no lease");
     }
 
     /// Starts a read, and returns when its thread waits.
