@@ -117,13 +117,12 @@
     <!-- Generated classes refuse an older library, and a program may choose its own. -->
     <protoc.version>4.26.0</protoc.version>
     <netty.version>4.2.22.Final</netty.version>
-    <!-- The one in Netty's BOM. -->
-    <tcnative.version>2.0.86.Final</tcnative.version>
+    <tcnative.version>2.0.87.Final</tcnative.version>
     <guava.version>33.8.0-jre</guava.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <gson.version>2.15.0</gson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus.version>10.11.2</nimbus.version>
+    <nimbus.version>11.0</nimbus.version>
     <aws.version>2.61.10</aws.version>
     <tink.version>1.24.0</tink.version>
     <!-- 11.14.0 keeps deleted rows after the release of their snapshot; see SpaceReclaimerTest. -->
@@ -139,13 +138,14 @@
     <snakeyaml.version>3.2</snakeyaml.version>
     <ascii-table.version>1.13.0</ascii-table.version>
     <javalin.version>7.3.0</javalin.version>
+    <jetty.version>12.1.16</jetty.version>
     <commonmark.version>0.33.0</commonmark.version>
     <!-- Also in kv.admin.web.Files and tests/scripts/package.json. -->
     <uplot.version>1.6.30</uplot.version>
     <!-- Also in tests/scripts/package.json. -->
     <ace.version>1.44.0</ace.version>
     <re2j.version>1.9</re2j.version>
-    <kubernetes.version>27.0.1</kubernetes.version>
+    <kubernetes.version>28.0.0</kubernetes.version>
     <simpleclient.version>0.16.0</simpleclient.version>
     <slf4j.version>2.0.20</slf4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -201,6 +201,13 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+
+      <!-- Javalin's Jetty and the tcnative of Netty's BOM are older. -->
+      <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-bom</artifactId><version>${jetty.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-bom</artifactId><version>${jetty.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-classes</artifactId><version>${tcnative.version}</version></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><version>${tcnative.version}</version><classifier>linux-x86_64</classifier></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><version>${tcnative.version}</version><classifier>linux-aarch_64</classifier></dependency>
 
       <!-- The mutation tests. -->
       <dependency><groupId>org.pitest</groupId><artifactId>pitest-command-line</artifactId><version>${pitest.version}</version></dependency>

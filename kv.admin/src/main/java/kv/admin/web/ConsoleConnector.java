@@ -10,7 +10,7 @@ import org.eclipse.jetty.server.ServerConnector;
 
 /// A connector that closes its sockets when it stops, instead of its HTTP connections.
 ///
-/// Jetty 12.1.15 closes an HTTP connection by cancelling its current write, and waits forever if
+/// Jetty 12.1 closes an HTTP connection by cancelling its current write, and waits forever if
 /// that write fails at the same moment. That can happen when a browser has left a page with live
 /// data, and the member would then never stop. Closing a socket fails its write without waiting.
 final class ConsoleConnector extends ServerConnector {

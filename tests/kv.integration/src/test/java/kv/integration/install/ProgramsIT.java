@@ -50,7 +50,7 @@ class ProgramsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.5.16, 4.1", "4.1.3, 4.2"})
+    @CsvSource({"3.5.16, 4.1", "4.2.1, 4.2"})
     void runsInTheFatJarOfSpringBoot(String boot, String netty) throws IOException {
         copy("spring-boot", boot);
         sh("mvn -q package");
