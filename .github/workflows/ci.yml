@@ -131,7 +131,7 @@ jobs:
           PART: ${{ matrix.part }}
         run: |
           git config --global --add safe.directory "$PWD"
-          for version in 3.7.1 3.6.14 3.5.33; do
+          for version in 3.7.5 3.6.18 3.5.37; do
             name=etcd-v$version-linux-amd64 minor=${version%.*}
             url=https://github.com/etcd-io/etcd/releases/download/v$version
             (cd /opt && curl -fsSLO "$url/$name.tar.gz" \

@@ -9,7 +9,7 @@ public final class EtcdReleases {
     /// For each minor version of etcd, the release that kvd is compared with; the oldest first. A
     /// new version needs rows in `kv.member.cluster.version.EntryFields` for the fields that it
     /// adds.
-    public static final List<String> ALL = List.of("3.4.23", "3.5.33", "3.6.14", "3.7.1");
+    public static final List<String> ALL = List.of("3.4.23", "3.5.37", "3.6.18", "3.7.5");
 
     /// The newest etcd release, whose behaviour kvd follows.
     public static final String NEWEST = ALL.getLast();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import kv.api.text.EtcdReleases;
 import kv.member.config.ClusterState;
 import kv.member.config.LogConfig;
 import kv.member.config.LogRotation;
@@ -220,7 +221,8 @@ class FlagsTest {
 
         @Test
         void versionPrintsEtcdsAndKvds() {
-            assertTrue(print("--version").out().startsWith("etcd Version: 3.7.1\nkvd Version: "));
+            assertTrue(print("--version").out()
+                .startsWith("etcd Version: " + EtcdReleases.NEWEST + "\nkvd Version: "));
         }
 
         @Test

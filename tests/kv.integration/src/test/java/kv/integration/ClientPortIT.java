@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import kv.api.text.EtcdReleases;
 import kv.harness.ProcessMember;
 import kv.testing.HostFeature;
 import org.junit.jupiter.api.AfterAll;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(180)
 class ClientPortIT {
+
+    private static final String RELEASE = "\"etcdserver\":\"" + EtcdReleases.NEWEST + "\"";
 
     private static final String VERSION = "GET /version HTTP/1.1\r\nHost: localhost\r\n\r\n";
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
@@ -59,7 +62,7 @@ class ClientPortIT {
     private void assertOthersAreServed() throws IOException {
         String answer = client.send(VERSION).readResponse();
         assertTrue(answer.startsWith("HTTP/1.1 200 OK\r\n"), answer);
-        assertTrue(answer.contains("\"etcdserver\":\"3.7.1\""), answer);
+        assertTrue(answer.contains(RELEASE), answer);
     }
 
     private String ask(String method, String path) throws IOException {
@@ -144,7 +147,7 @@ class ClientPortIT {
         assertEquals("[::1]", six.getHost());
         try (RawConnection connection = new RawConnection(six)) {
             String answer = connection.send(VERSION).readResponse();
-            assertTrue(answer.contains("\"etcdserver\":\"3.7.1\""), answer);
+            assertTrue(answer.contains(RELEASE), answer);
         }
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import kv.api.text.EtcdReleases;
 import kv.harness.CommandResult;
 import kv.harness.ExternalCommand;
 import kv.harness.ProcessMember;
@@ -92,7 +93,7 @@ class EtcdctlIT {
     @Test
     @Order(6)
     void reportsItsStatus() throws IOException {
-        assertTrue(run("endpoint", "status").contains(", 3.7.1, "));
+        assertTrue(run("endpoint", "status").contains(", " + EtcdReleases.NEWEST + ", "));
         CommandResult health = etcdctl.run("endpoint", "health");
         assertTrue(health.output().contains("is healthy"), health.toString());
         assertTrue(run("endpoint", "hashkv").startsWith(

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kv.harness.HostedMember;
 import kv.integration.wire.Differences;
+import kv.integration.wire.RecordedLines;
 import kv.integration.wire.Replay;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,7 +103,7 @@ class GoldenReplayIT {
 
     private Run replay(String scenario, String engine, int attempt)
             throws IOException, InterruptedException {
-        List<String> lines = Files.readAllLines(RECORDINGS.resolve(scenario + ".jsonl"));
+        List<String> lines = RecordedLines.read(RECORDINGS.resolve(scenario + ".jsonl"));
         JsonObject head = JsonParser.parseString(lines.getFirst()).getAsJsonObject();
         Map<Integer, String> intended = intended(scenario);
         List<String> unexpected = new ArrayList<>();

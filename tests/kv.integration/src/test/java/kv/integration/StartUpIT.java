@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import kv.api.text.EtcdReleases;
 import kv.harness.CommandResult;
 import kv.harness.LinkedImage;
 import kv.harness.ProcessCluster;
@@ -163,7 +164,8 @@ class StartUpIT {
         void printsTheVersion() throws IOException {
             CommandResult start = LinkedImage.BUILT.kvd().run("--version");
             assertEquals(0, start.exitCode());
-            assertTrue(start.output().startsWith("etcd Version: 3.7.1\nkvd Version: "),
+            assertTrue(start.output().startsWith(
+                    "etcd Version: " + EtcdReleases.NEWEST + "\nkvd Version: "),
                     start.output());
         }
     }

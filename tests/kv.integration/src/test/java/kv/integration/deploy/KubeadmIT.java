@@ -43,7 +43,7 @@ class KubeadmIT {
             kubernetesVersion: $(kubeadm version -o short)
             controlPlaneEndpoint: 10.0.0.1:6443
             encryptionAlgorithm: ECDSA-P256
-            etcd: {local: {imageTag: 3.7.1-0}}
+            etcd: {local: {imageTag: v3.7.5}}
             proxy: {disabled: true}
             END
             kubeadm init --config init.yaml \\

@@ -13,6 +13,7 @@ import java.util.Map;
 import kv.harness.CommandResult;
 import kv.harness.HostedMember;
 import kv.integration.shell.RecordedCommand.Mask;
+import kv.integration.wire.RecordedLines;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,7 +66,7 @@ class EtcdctlOutputsIT {
 
     private static <T> List<T> read(String name, Class<T> type) throws IOException {
         Gson gson = new Gson();
-        return Files.readAllLines(RECORDED.resolve(name + ".jsonl")).stream()
+        return RecordedLines.read(RECORDED.resolve(name + ".jsonl")).stream()
                 .map(line -> gson.fromJson(line, type)).toList();
     }
 }

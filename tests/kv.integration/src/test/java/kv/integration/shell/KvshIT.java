@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kv.api.text.EtcdReleases;
 import kv.harness.CommandResult;
 import kv.harness.ExternalCommand;
 import kv.harness.LinkedImage;
@@ -125,7 +126,8 @@ class KvshIT {
     @Test
     void showsTheStatusOfMembers() throws Exception {
         assertTrue(kvsh("", "member", "list").out().contains(", started, default, "));
-        assertTrue(kvsh("", "endpoint", "status", "-w", "table").out().contains(" 3.7.1 │"));
+        assertTrue(kvsh("", "endpoint", "status", "-w", "table").out()
+                .contains(" " + EtcdReleases.NEWEST + " │"));
         assertTrue(kvsh("", "endpoint", "health").out().contains(" is healthy: "));
         assertTrue(kvsh("", "endpoint", "hashkv", "-w", "json").out().contains("\"hash\":"));
     }
