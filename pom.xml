@@ -100,6 +100,8 @@
     -->
     <kvd.test.memory>-Xmx1g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</kvd.test.memory>
     <kvd.test.forks>1</kvd.test.forks>
+    <!-- The folder for a module's reports. Each part of .ci/long has its own, so that two can run at once. -->
+    <kvd.test.output>target</kvd.test.output>
     <!-- The JUnit tags of the tests that are left to .ci/run and .ci/long. -->
     <kvd.test.excluded>slow,long</kvd.test.excluded>
     <!-- Further lint settings of a module, each after a comma. -->
@@ -545,6 +547,7 @@
               <LANGUAGE></LANGUAGE>
             </environmentVariables>
             <forkCount>${kvd.test.forks}</forkCount>
+            <reportsDirectory>${kvd.test.output}/surefire-reports</reportsDirectory>
             <systemPropertyVariables>
               <kvd.root>${kvd.root}</kvd.root>
               <kvd.ci>${kvd.ci}</kvd.ci>
@@ -566,6 +569,8 @@
               <LC_ALL>C.UTF-8</LC_ALL>
               <LANGUAGE></LANGUAGE>
             </environmentVariables>
+            <reportsDirectory>${kvd.test.output}/failsafe-reports</reportsDirectory>
+            <summaryFile>${kvd.test.output}/failsafe-reports/failsafe-summary.xml</summaryFile>
             <systemPropertyVariables>
               <kvd.root>${kvd.root}</kvd.root>
               <kvd.image>${kvd.image}</kvd.image>

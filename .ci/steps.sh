@@ -9,6 +9,8 @@ PATH=$work/bin:$PATH
 : >"$work/classes"
 : >"$work/problems"
 total=0 failed=0 skipped=0
+# The folder of each module that gets the reports of run_tests.
+output=target
 
 say() { printf '\n== %s\n' "$*"; }
 die() { printf 'ci: %s\n' "$*" >&2; exit 1; }
@@ -132,12 +134,14 @@ mvnw() { JAVA_HOME=$jdk ./mvnw -B -ntp -Dmaven.compiler.useIncrementalCompilatio
 run_tests() {
     local tags=$1 before=$total status
     shift
-    find . -type d -name '*-reports' -path '*/target/*' -prune -exec rm -rf {} +
-    mvnw -fae -Dmaven.test.failure.ignore -Dkvd.ci=true -Dkvd.test.excluded="!($tags)" "$@"
+    find . -type d -name '*-reports' -path "*/$output/*" -prune -exec rm -rf {} +
+    mvnw -fae -Dmaven.test.failure.ignore -Dkvd.ci=true -Dkvd.test.excluded="!($tags)" \
+        -Dkvd.test.output="$output" -DtempDir="surefire-${output##*/}" "$@"
     status=$?
     count_reports
     [ "$status" -eq 0 ] || problem "Maven has failed with the tags $tags" || return
-    [ "$total" -gt "$before" ] || problem "no test has the tags $tags"
+    # The classes that .ci/long has selected by name may have all their tests in other parts.
+    [ "$total" -gt "$before" ] || [ -n "${names-}" ] || problem "no test has the tags $tags"
 }
 
 attribute() { [[ $1 =~ \ $2=\"([^\"]*) ]] && echo "${BASH_REMATCH[1]}"; }
@@ -165,7 +169,7 @@ count_reports() {
         echo "$(attribute "$suite" time) $name" >>"$work/classes"
         [ "$broken" -eq 0 ] || problem "failed: $name"$'\n'"$(failures_in "$report" "$name")"
         [ "$left_out" -eq 0 ] || problem "skipped, although its programs are installed: $name"
-    done < <(find . -path '*/target/*-reports/TEST-*.xml' | sort)
+    done < <(find . -path "*/$output/*-reports/TEST-*.xml" | sort)
 }
 
 summarize_times() {

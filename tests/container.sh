@@ -1,11 +1,12 @@
 #!/bin/bash
-# Builds all targets of jlink/Dockerfile with Buildah from the image of the last build, and runs
-# them. Then it builds the last commit from source. Ends with "ok".
+# Builds all targets of jlink/Dockerfile with Buildah from an image of kvd, and runs them. Then it
+# builds the last commit from source. Ends with "ok".
 #
-# Needs root, buildah, python3, and debootstrap with a mirror. The argument is etcd 3.5, statically
-# linked, with etcdctl beside it.
+# Needs root, buildah, python3, and debootstrap with a mirror. The arguments are the image, and
+# etcd 3.5, statically linked, with etcdctl beside it.
 set -eu
-etcd=$(realpath -s "${1:?name the program of etcd 3.5}")
+linked=$(realpath "${1:?name an image of kvd, such as jlink/target/kvd}")
+etcd=$(realpath -s "${2:?name the program of etcd 3.5}")
 tests=$(cd "$(dirname "$0")" && pwd)
 jlink=$tests/../jlink
 # shellcheck source=container-base.sh
@@ -33,7 +34,7 @@ cp "$jlink/src/container/etcd" "$context/src/container"
 rm -r "$program"
 
 # The image that the tests use differs only in its training. Its modes are those of umask 077.
-cp -R "$jlink/target/linked/kvd/." "$program"
+cp -R "$linked/." "$program"
 rm -f "$program/lib/for-tests.txt"
 chmod -R go= "$context"
 

@@ -95,7 +95,7 @@ jobs:
         if: github.event_name == 'push'
         run: |
           .ci/release check "$GITHUB_REF_NAME"
-          echo 'parts=["upgrade"]' >>"$GITHUB_OUTPUT"
+          echo 'parts=["promises","upgrade"]' >>"$GITHUB_OUTPUT"
       - id: weekly
         if: github.event_name != 'push'
         run: |

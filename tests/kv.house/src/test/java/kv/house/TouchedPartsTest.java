@@ -12,8 +12,11 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// The selection of the long run's parts by changed paths.
+/// The selection of the long run's tests by changed paths.
 class TouchedPartsTest {
+
+    private static final String CONSENSUS = "kv.member/src/main/java/kv/member/consensus/";
+    private static final String IMAGE_TESTS = "tests/kv.integration/src/test/java/kv/integration/";
 
     private static List<String> allParts;
 
@@ -24,9 +27,8 @@ class TouchedPartsTest {
     }
 
     @Test
-    void anUnknownPathOrAPomSelectsAllParts() throws IOException {
+    void anUnknownPathSelectsAllParts() throws IOException {
         assertEquals(allParts, touchedBy("CHANGELOG.md", "a new folder/file"));
-        assertEquals(allParts, touchedBy("kv.admin/pom.xml"));
     }
 
     @Test
@@ -34,7 +36,6 @@ class TouchedPartsTest {
         assertEquals(List.of(), touchedBy());
         assertEquals(List.of(), touchedBy(".github/dependabot.yml"));
         assertEquals(List.of("site"), touchedBy("docs/internals/testing.md"));
-        assertTrue(touchedBy("docs/java.md").contains("java"));
     }
 
     @Test
@@ -44,27 +45,80 @@ class TouchedPartsTest {
     }
 
     @Test
-    void thePeerLinksSelectThePartsWithMembersButNotTheModel() throws IOException {
-        List<String> parts = touchedBy("kv.transport/src/main/java/module-info.java");
-        assertTrue(parts.containsAll(List.of("faults", "etcd-3.5")), parts.toString());
-        assertFalse(parts.contains("model"));
+    void theCoreSelectsAboutAnHourWithItsOwnMutants() throws IOException {
+        List<String> selected = touchedBy(CONSENSUS + "RaftLoop.java");
+        assertTrue(selected.containsAll(List.of("simulation:short", "faults:short", "etcd-3.5",
+                "promises", "mutation:consensus/RaftLoop")), selected.toString());
+        int minutes = minutesOf(CONSENSUS + "RaftLoop.java");
+        assertTrue(minutes >= 30 && minutes <= 70, minutes + " minutes");
     }
 
-    /// A misspelled part would silently never be selected.
     @Test
-    void theTableNamesOnlyPartsThatExist() {
-        Findings findings = new Findings("not a part of .ci/long");
-        for (String row : Repository.lines(Repository.root().resolve(".ci/parts-by-path.txt"))) {
+    void aClassThatNoAreaMutatesSelectsNoMutants() throws IOException {
+        List<String> selected = touchedBy(CONSENSUS + "apply/ApplyLoop.java",
+                CONSENSUS + "Deleted.java", "kv.raft/src/main/java/module-info.java");
+        assertFalse(selected.toString().contains("mutation"), selected.toString());
+    }
+
+    @Test
+    void aTestSelectsItselfInThePartsOfItsTags() throws IOException {
+        assertEquals(List.of("tests:command/ProposerTest"),
+                touchedBy(CONSENSUS.replace("main", "test") + "command/ProposerTest.java"));
+        assertEquals(List.of("sick:sick/SickPartsIT"),
+                touchedBy(IMAGE_TESTS + "sick/SickPartsIT.java"));
+        assertEquals(List.of("tests:drill/JoinDrillIT", "etcd-3.7:drill/JoinDrillIT"),
+                touchedBy(IMAGE_TESTS + "drill/JoinDrillIT.java"));
+    }
+
+    @Test
+    void aPageSelectsTheTestsThatReadIt() throws IOException {
+        assertEquals(List.of("clients:cluster/ApplicationsPageIT", "site"),
+                touchedBy("docs/applications.md"));
+        assertEquals(List.of("tests:install/GuidePagesIT", "site"),
+                touchedBy("docs/concepts.md"));
+    }
+
+    @Test
+    void aSelectionIsLeftOutIfALargerOneContainsIt() throws IOException {
+        List<String> selected = touchedBy("kv.raft/src/main/java/kv/raft/core/Leader.java",
+                "tests/kv.mutation/areas/raft-survivors.txt", IMAGE_TESTS + "KillIT.java",
+                IMAGE_TESTS + "SnapshotIT.java");
+        assertEquals(List.of("mutation:raft", "faults:short", "etcd-3.7"), selected.stream()
+                .filter(name -> name.matches("(mutation|faults|etcd-3.7).*")).toList());
+    }
+
+    /// A misspelled part or group would never be selected, and a misspelled test ends the long run.
+    @Test
+    void theTableNamesOnlyPartsAndTestsThatExist() {
+        List<String> rows = Repository.lines(Repository.root().resolve(".ci/parts-by-path.txt"));
+        String testFiles = Repository.files(Repository.root(),
+                file -> file.toString().matches(".*(Test|IT)\\.java")).toString();
+        Findings findings = new Findings("not a part, a test or a group of .ci/long");
+        for (String row : rows) {
             List<String> words = List.of(row.replaceFirst("#.*", "").split(" +"));
-            for (String part : words.subList(1, words.size())) {
-                findings.addIf(!allParts.contains(part) && !part.matches("all|members"), part);
+            for (String word : words.subList(1, words.size())) {
+                boolean isGroup = word.startsWith("+")
+                        && rows.stream().anyMatch(other -> other.startsWith(word + " "));
+                findings.addIf(!isGroup && !word.startsWith("<") && !exists(word, testFiles), word);
             }
         }
         findings.assertNone();
     }
 
+    private static boolean exists(String selection, String testFiles) {
+        String[] names = selection.split(":");
+        return allParts.contains(names[0]) && (names.length == 1 || names[1].equals("short")
+                || names[0].equals("mutation") || testFiles.contains("/" + names[1] + "/")
+                || testFiles.contains("/" + names[1] + ".java"));
+    }
+
     private static List<String> touchedBy(String... paths) throws IOException {
-        return run(".ci/touched", "-", paths);
+        List<String> lines = run(".ci/touched", "-", paths);
+        return lines.subList(0, lines.size() - 1).stream().map(line -> line.split(" ")[0]).toList();
+    }
+
+    private static int minutesOf(String path) throws IOException {
+        return Integer.parseInt(run(".ci/touched", "-", path).getLast().replaceAll("\\D", ""));
     }
 
     private static List<String> run(String script, String argument, String... input)
