@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import kv.api.spi.http.HttpExchange;
-import kv.plugin.api.v2.json.JsonText;
+import kv.plugin.api.v2.json.GoJson;
 
 /// Sends the responses of paths other than `/v2/keys`, with etcd's texts. Stateless.
 final class JsonReplies {
@@ -24,8 +24,8 @@ final class JsonReplies {
 
     /// Responds with an error and its message.
     static void error(HttpExchange exchange, int status, String message) {
-        document(exchange, status, new JsonText().begin().member("message", message).end()
-                .toString());
+        document(exchange, status, GoJson.of(
+                json -> json.beginObject().name("message").value(message).endObject()));
     }
 
     /// Responds that the path does not exist.

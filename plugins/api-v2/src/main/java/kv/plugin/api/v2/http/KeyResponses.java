@@ -6,7 +6,7 @@ import java.util.Map;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.spi.http.HttpExchange;
 import kv.plugin.api.v2.json.EventJson;
-import kv.plugin.api.v2.json.JsonText;
+import kv.plugin.api.v2.json.GoJson;
 import kv.plugin.api.v2.store.Result;
 import kv.plugin.api.v2.tree.Event;
 import kv.plugin.api.v2.tree.V2Failure;
@@ -30,11 +30,14 @@ final class KeyResponses {
     static void refuse(HttpExchange exchange, StatusResponse status, V2Failure failure) {
         Map<String, String> headers = headers(status, failure.index());
         headers.keySet().removeIf(name -> name.startsWith("X-Raft-"));
-        exchange.respond(failure.error().status(), headers, bytes(new JsonText().begin()
-                .member("errorCode", failure.error().code())
-                .member("message", failure.error().text())
-                .optional("cause", failure.getMessage())
-                .member("index", failure.index()).end()));
+        exchange.respond(failure.error().status(), headers, line(json -> {
+            json.beginObject().name("errorCode").value(failure.error().code())
+                    .name("message").value(failure.error().text());
+            if (!failure.getMessage().isEmpty()) {
+                json.name("cause").value(failure.getMessage());
+            }
+            json.name("index").value(failure.index()).endObject();
+        }));
     }
 
     /// Creates the headers that every response has.
@@ -54,13 +57,12 @@ final class KeyResponses {
     ///
     /// @param quiet whether to omit the nodes
     static byte[] line(Event event, boolean quiet) {
-        var json = new JsonText();
         // Omits that the change was only a refresh, because responses do not show this.
-        EventJson.write(json, new Event(event.action(), event.node(), event.before()), quiet);
-        return bytes(json);
+        Event shown = new Event(event.action(), event.node(), event.before());
+        return line(json -> EventJson.write(json, shown, quiet));
     }
 
-    static byte[] bytes(JsonText json) {
-        return (json + "\n").getBytes(StandardCharsets.UTF_8);
+    private static byte[] line(GoJson.Content content) {
+        return (GoJson.of(content) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 }

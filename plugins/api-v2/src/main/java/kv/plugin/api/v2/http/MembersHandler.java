@@ -1,6 +1,8 @@
 package kv.plugin.api.v2.http;
 
+import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.MessageLite;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,7 @@ import kv.api.pb.etcdserverpb.MemberRemoveRequest;
 import kv.api.pb.etcdserverpb.MemberUpdateRequest;
 import kv.api.service.CallContext;
 import kv.api.spi.http.HttpExchange;
-import kv.plugin.api.v2.json.JsonText;
+import kv.plugin.api.v2.json.GoJson;
 import kv.plugin.api.v2.member.MemberAccess;
 
 /// Handles `/v2/members` and `/v2/machines`. Any thread.
@@ -96,8 +98,7 @@ record MembersHandler(MemberAccess member) {
     private void get(HttpExchange exchange, String what) {
         switch (what) {
             case "" -> member.members(list -> JsonReplies.document(exchange, JsonReplies.OK,
-                    new JsonText().begin().list("members", list.getMembersList(),
-                            MembersHandler::write).end() + "\n"),
+                    GoJson.of(json -> writeAll(json, list.getMembersList())) + "\n"),
                     refusal -> failed(exchange, refusal));
             case "leader" -> member.status(status -> member.members(
                     list -> leader(exchange, list.getMembersList(), status.getLeader()),
@@ -133,16 +134,31 @@ record MembersHandler(MemberAccess member) {
     }
 
     private static void document(HttpExchange exchange, int status, Member member) {
-        var json = new JsonText();
-        write(json, member);
-        JsonReplies.document(exchange, status, json + "\n");
+        JsonReplies.document(exchange, status, GoJson.of(json -> write(json, member)) + "\n");
     }
 
-    private static void write(JsonText json, Member member) {
-        json.begin().member("id", Long.toHexString(member.getID()))
-                .member("name", member.getName())
-                .member("peerURLs", member.getPeerURLsList())
-                .member("clientURLs", member.getClientURLsList()).end();
+    private static void writeAll(JsonWriter json, List<Member> members) throws IOException {
+        json.beginObject().name("members").beginArray();
+        for (Member member : members) {
+            write(json, member);
+        }
+        json.endArray().endObject();
+    }
+
+    private static void write(JsonWriter json, Member member) throws IOException {
+        json.beginObject().name("id").value(Long.toHexString(member.getID()))
+                .name("name").value(member.getName());
+        write(json.name("peerURLs"), member.getPeerURLsList());
+        write(json.name("clientURLs"), member.getClientURLsList());
+        json.endObject();
+    }
+
+    private static void write(JsonWriter json, List<String> urls) throws IOException {
+        json.beginArray();
+        for (String url : urls) {
+            json.value(url);
+        }
+        json.endArray();
     }
 
     /// Parses a member id. If it is invalid, sends the error response and returns an empty result.

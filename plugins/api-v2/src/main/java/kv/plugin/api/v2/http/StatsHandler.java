@@ -1,12 +1,13 @@
 package kv.plugin.api.v2.http;
 
+import com.google.gson.JsonObject;
 import java.time.Instant;
 import java.time.InstantSource;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.spi.http.HttpExchange;
-import kv.plugin.api.v2.json.JsonText;
+import kv.plugin.api.v2.json.GoJson;
 import kv.plugin.api.v2.store.KeySpace;
 
 /// Handles `/v2/stats/store`, `/v2/stats/self` and `/v2/stats/leader`. Any thread.
@@ -55,18 +56,20 @@ record StatsHandler(KeySpace keys, Instant started) {
         long id = status.getHeader().getMemberId();
         String name = members.getMembersList().stream().filter(member -> member.getID() == id)
                 .map(Member::getName).findFirst().orElse("");
-        return new JsonText().begin().member("name", name).member("id", Long.toHexString(id))
-                .member("state", leads ? "StateLeader" : "StateFollower")
-                .member("startTime", started.toString())
-                .name("leaderInfo").begin().member("leader", Long.toHexString(status.getLeader()))
-                .end().end().toString();
+        return GoJson.of(json -> json.beginObject().name("name").value(name)
+                .name("id").value(Long.toHexString(id))
+                .name("state").value(leads ? "StateLeader" : "StateFollower")
+                .name("startTime").value(started.toString()).name("leaderInfo").beginObject()
+                .name("leader").value(Long.toHexString(status.getLeader()))
+                .endObject().endObject());
     }
 
     private static String leader(StatusResponse status, MemberListResponse members) {
-        JsonText json = new JsonText().begin()
-                .member("leader", Long.toHexString(status.getLeader())).name("followers").begin();
+        var followers = new JsonObject();
         members.getMembersList().stream().filter(member -> member.getID() != status.getLeader())
-                .forEach(member -> json.name(Long.toHexString(member.getID())).begin().end());
-        return json.end().end().toString();
+                .forEach(one -> followers.add(Long.toHexString(one.getID()), new JsonObject()));
+        return GoJson.of(json -> json.beginObject()
+                .name("leader").value(Long.toHexString(status.getLeader()))
+                .name("followers").jsonValue(followers.toString()).endObject());
     }
 }

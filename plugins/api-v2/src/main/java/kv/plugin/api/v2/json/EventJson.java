@@ -2,6 +2,8 @@ package kv.plugin.api.v2.json;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.stream.JsonWriter;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -30,36 +32,53 @@ public final class EventJson {
     /// Writes an event.
     ///
     /// @param quiet whether to omit the nodes
-    public static void write(JsonText json, Event event, boolean quiet) {
-        json.begin().member("action", event.action().text());
+    public static void write(JsonWriter json, Event event, boolean quiet) throws IOException {
+        json.beginObject().name("action").value(event.action().text());
         if (!quiet) {
             write(json.name("node"), event.node());
-            event.before().ifPresent(before -> write(json.name("prevNode"), before));
+            if (event.before().isPresent()) {
+                write(json.name("prevNode"), event.before().get());
+            }
         }
         if (event.refresh()) {
-            json.member("refresh", true);
+            json.name("refresh").value(true);
         }
-        json.end();
+        json.endObject();
     }
 
     /// Writes a node.
-    public static void write(JsonText json, Node node) {
-        json.begin().optional("key", node.key());
+    public static void write(JsonWriter json, Node node) throws IOException {
+        json.beginObject();
+        if (!node.key().isEmpty()) {
+            json.name("key").value(node.key());
+        }
         if (node.value() != null) {
-            json.member("value", node.value());
+            json.name("value").value(node.value());
         }
         if (node.dir()) {
-            json.member("dir", true);
+            json.name("dir").value(true);
         }
         if (node.expiresNs() != 0) {
-            json.member("expiration", TIME.format(Instant.ofEpochSecond(0, node.expiresNs())));
+            json.name("expiration").value(TIME.format(Instant.ofEpochSecond(0, node.expiresNs())));
         }
-        json.optional("ttl", node.ttl());
+        writeUnlessZero(json, "ttl", node.ttl());
         if (!node.nodes().isEmpty()) {
-            json.list("nodes", node.nodes(), EventJson::write);
+            json.name("nodes").beginArray();
+            for (Node child : node.nodes()) {
+                write(json, child);
+            }
+            json.endArray();
         }
-        json.optional("modifiedIndex", node.modified()).optional("createdIndex", node.created())
-                .end();
+        writeUnlessZero(json, "modifiedIndex", node.modified());
+        writeUnlessZero(json, "createdIndex", node.created());
+        json.endObject();
+    }
+
+    private static void writeUnlessZero(JsonWriter json, String name, long value)
+            throws IOException {
+        if (value != 0) {
+            json.name(name).value(value);
+        }
     }
 
     /// Parses an event that [#write] has written.

@@ -1,9 +1,9 @@
 package kv.plugin.api.v2.store;
 
+import com.google.gson.JsonObject;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import kv.plugin.api.v2.json.JsonText;
 import kv.plugin.api.v2.tree.Event.Action;
 
 /// Counts operations for `/v2/stats/store`. Successful writes include those of all members; all
@@ -26,14 +26,15 @@ final class Statistics {
 
     /// Returns the counters in etcd's JSON format.
     String json(int watchers) {
-        JsonText json = new JsonText().begin();
+        var json = new JsonObject();
         for (Action action : SHOWN) {
             String name = action == Action.GET || action == Action.SET
                     ? action.text() + "s" : action.text();
-            json.member(name + "Success", successes.getOrDefault(action, 0L))
-                    .member(name + "Fail", failures.getOrDefault(action, 0L));
+            json.addProperty(name + "Success", successes.getOrDefault(action, 0L));
+            json.addProperty(name + "Fail", failures.getOrDefault(action, 0L));
         }
-        return json.member("expireCount", successes.getOrDefault(Action.EXPIRE, 0L))
-                .member("watchers", watchers).end().toString();
+        json.addProperty("expireCount", successes.getOrDefault(Action.EXPIRE, 0L));
+        json.addProperty("watchers", watchers);
+        return json.toString();
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import kv.plugin.api.v2.json.EventJson;
-import kv.plugin.api.v2.json.JsonText;
+import kv.plugin.api.v2.json.GoJson;
 import kv.plugin.api.v2.tree.Event;
 import kv.plugin.api.v2.tree.Node;
 
@@ -34,15 +34,17 @@ final class StoredValues {
 
     /// Encodes the value of a node. The path is not part of it, because the key contains it.
     static ByteString encode(Node node) {
-        var json = new JsonText();
-        EventJson.write(json, node.at(""));
-        return ByteString.copyFromUtf8(json.toString());
+        return ByteString.copyFromUtf8(GoJson.of(json -> EventJson.write(json, node.at(""))));
     }
 
     static ByteString encode(LogValue log) {
-        return ByteString.copyFromUtf8(new JsonText().begin().member("index", log.index())
-                .list("events", log.events(), (json, event) -> EventJson.write(json, event, false))
-                .end().toString());
+        return ByteString.copyFromUtf8(GoJson.of(json -> {
+            json.beginObject().name("index").value(log.index()).name("events").beginArray();
+            for (Event event : log.events()) {
+                EventJson.write(json, event, false);
+            }
+            json.endArray().endObject();
+        }));
     }
 
     static Optional<Node> node(String path, ByteString value) {
