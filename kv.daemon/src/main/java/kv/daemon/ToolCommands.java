@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.ToIntFunction;
 import kv.api.spi.client.ClientProvider;
 import kv.api.spi.program.ProgramProvider;
 import kv.api.spi.storage.StorageProvider;
@@ -59,35 +60,35 @@ final class ToolCommands {
         if (arguments.isEmpty() || arguments.getFirst().startsWith("-")) {
             return OptionalInt.empty();
         }
+        ToIntFunction<List<String>> command = builtIn(arguments);
+        if (command == null) {
+            return runPluginProgram(arguments);
+        }
+        Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
+        return OptionalInt.of(command.applyAsInt(arguments.subList(1, arguments.size())));
+    }
+
+    /// The built-in command that the first argument names; null if there is none. It takes the
+    /// other arguments, and returns the exit code.
+    private static ToIntFunction<List<String>> builtIn(List<String> arguments) {
         String name = arguments.getFirst();
-        if (name.equals("snapshot")) {
-            return OptionalInt.of(runSnapshot(arguments.subList(1, arguments.size())));
-        }
-        if (name.equals("backup")) {
-            return OptionalInt.of(runBackup(arguments.subList(1, arguments.size())));
-        }
-        if (name.equals("init")) {
-            return OptionalInt.of(runInit(arguments.subList(1, arguments.size())));
-        }
-        if (name.equals(CheckCommand.NAME)) {
-            return OptionalInt.of(runCheck(arguments.subList(1, arguments.size())));
-        }
-        if (name.equals(CheckConfigCommand.NAME)) {
-            return OptionalInt.of(runCheckConfig(arguments.subList(1, arguments.size())));
-        }
-        if (name.equals(RehearseCommand.NAME)) {
-            return OptionalInt.of(runRehearsal(arguments.subList(1, arguments.size())));
-        }
-        if (name.equals(PluginsCommand.NAME)) {
-            return OptionalInt.of(runPlugins(arguments.subList(1, arguments.size())));
-        }
-        if (OfflineProgram.COMMANDS.contains(name)) {
-            return OptionalInt.of(runOffline(arguments));
-        }
-        if (ProgramModel.COMMANDS.contains(name)) {
-            return OptionalInt.of(runManual(arguments));
-        }
-        return runPluginProgram(arguments);
+        return switch (name) {
+            case "snapshot" -> rest -> new SnapshotProgram(new ToolPlugins(), OUT, ERR).run(rest);
+            case "backup" -> rest -> new BackupProgram(new ToolPlugins(), OUT, ERR).run(rest);
+            case "init" ->
+                    rest -> InitCommand.create(OUT, ERR).execute(rest.toArray(String[]::new));
+            case CheckCommand.NAME ->
+                    rest -> CheckCommand.run(rest, System.getenv(), OUT, ERR).number();
+            case CheckConfigCommand.NAME -> rest ->
+                    CheckConfigCommand.run(rest, System.getenv(), System.in, OUT, ERR).number();
+            case RehearseCommand.NAME -> ToolCommands::runRehearsal;
+            case PluginsCommand.NAME ->
+                    rest -> PluginsCommand.run(rest, System.getenv(), OUT, ERR).number();
+            case String _ when OfflineProgram.COMMANDS.contains(name) ->
+                    _ -> new OfflineProgram(new ToolPlugins(), OUT, ERR).run(arguments);
+            case String _ when ProgramModel.COMMANDS.contains(name) -> _ -> runManual(arguments);
+            default -> null;
+        };
     }
 
     /// Moves the command to the front if `--write-out` precedes it, as etcdutl allows. Any other
@@ -97,50 +98,11 @@ final class ToolCommands {
                 ? CommandFirst.of(arguments, List.of("snapshot", "hashkv")) : arguments;
     }
 
-    /// Runs a command of `kvd snapshot`. Only warnings and errors are logged.
-    private static int runSnapshot(List<String> arguments) {
-        Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
-        return new SnapshotProgram(new ToolPlugins(), OUT, ERR).run(arguments);
-    }
-
-    private static int runBackup(List<String> arguments) {
-        Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
-        return new BackupProgram(new ToolPlugins(), OUT, ERR).run(arguments);
-    }
-
-    private static int runInit(List<String> arguments) {
-        Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
-        return InitCommand.create(OUT, ERR).execute(arguments.toArray(String[]::new));
-    }
-
-    /// Runs `kvd check`. It logs the warnings that a start would log.
-    private static int runCheck(List<String> arguments) {
-        Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
-        return CheckCommand.run(arguments, System.getenv(), OUT, ERR).number();
-    }
-
-    private static int runCheckConfig(List<String> arguments) {
-        Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
-        return CheckConfigCommand.run(arguments, System.getenv(), System.in, OUT, ERR).number();
-    }
-
     /// Runs `kvd rehearse`. It logs nothing, because log records may name keys and users.
     private static int runRehearsal(List<String> arguments) {
-        Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
         Logging.level(System.Logger.Level.OFF);
         return RehearseCommand.create(new ToolPlugins(), OUT, ERR)
                 .execute(arguments.toArray(String[]::new));
-    }
-
-    private static int runPlugins(List<String> arguments) {
-        Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
-        return PluginsCommand.run(arguments, System.getenv(), OUT, ERR).number();
-    }
-
-    /// Runs a command for the data directory of a stopped member.
-    private static int runOffline(List<String> arguments) {
-        Logging.install(QUIET_LOG, TerminalDetector.isStderrTerminal());
-        return new OfflineProgram(new ToolPlugins(), OUT, ERR).run(arguments);
     }
 
     /// Runs `kvd completion` or `kvd manual`, which print or write the documentation of the
