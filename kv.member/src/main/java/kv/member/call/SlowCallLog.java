@@ -12,32 +12,33 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.member.log.Log;
-import kv.member.log.LogRateLimiter;
 import kv.member.log.RequestText;
 import kv.member.loop.Clock;
+import kv.member.loop.TokenBucket;
 
 /// Logs the calls that took longer than `--warning-unary-request-duration`, with etcd's message and
 /// fields. At level `debug` it logs all of them. Any thread.
 public final class SlowCallLog {
 
     private static final Log LOG = Log.of(SlowCallLog.class);
+    private static final int BURST_LINES = 100;
 
     private final Clock clock;
     private final long thresholdNs;
     /// Limits the rate of warnings about slow calls, because logging each one would worsen an
     /// overload.
-    private final LogRateLimiter warningSampler = new LogRateLimiter();
+    private final TokenBucket warningSampler;
 
     /// @param thresholdNs the duration above which a call is slow
     public SlowCallLog(Clock clock, long thresholdNs) {
         this.clock = clock;
         this.thresholdNs = thresholdNs;
+        warningSampler = TokenBucket.oneASecond(BURST_LINES, clock.nowNs());
     }
 
     void observe(TrackedUnary<?> call) {
         boolean slow = call.tookNs() > thresholdNs;
-        if (LOG.debugs()
-                || slow && LOG.warns() && warningSampler.tryAcquire(call.stages().stageStartNs())) {
+        if (LOG.debugs() || slow && LOG.warns() && warningSampler.tryUse(clock.nowNs())) {
             write(slow ? Level.WARNING : Level.DEBUG, call);
         }
     }

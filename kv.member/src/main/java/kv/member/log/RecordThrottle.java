@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import kv.api.text.SecretRedactor;
+import kv.member.loop.TokenBucket;
 
 /// Limits the rate and the size of records, so that no client can fill the log, whichever code it
 /// makes log. Each place in the code, and each logger of a library, has its own rate for each
@@ -25,7 +26,7 @@ final class RecordThrottle {
     private final Map<String, Source> byCaller = new ConcurrentHashMap<>();
 
     /// @param skipped the number of records left out since the last one that was written
-    private record Source(LogRateLimiter rate, AtomicLong skipped) {
+    private record Source(TokenBucket rate, AtomicLong skipped) {
     }
 
     RecordThrottle(LongSupplier clockNs) {
@@ -35,9 +36,11 @@ final class RecordThrottle {
     /// Returns the record to write; empty if its source is over the rate. The next record of that
     /// source says how many were left out.
     Optional<RecordForm.Entry> admit(RecordForm.Entry entry) {
+        long nowNs = clockNs.getAsLong();
         Source source = byCaller.computeIfAbsent(entry.level() + " " + entry.caller(),
-                absent -> new Source(new LogRateLimiter(BURST_RECORDS), new AtomicLong()));
-        if (!source.rate().tryAcquire(clockNs.getAsLong())) {
+                absent -> new Source(
+                        TokenBucket.oneASecond(BURST_RECORDS, nowNs), new AtomicLong()));
+        if (!source.rate().tryUse(nowNs)) {
             source.skipped().incrementAndGet();
             return Optional.empty();
         }

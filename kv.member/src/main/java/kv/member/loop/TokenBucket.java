@@ -1,5 +1,6 @@
 package kv.member.loop;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// A token bucket that holds one period's tokens, and refills evenly over the period. It can be
@@ -20,6 +21,11 @@ public final class TokenBucket {
         this.tokensPerPeriod = tokensPerPeriod;
         this.periodNs = periodNs;
         fullAtNs = new AtomicLong(nowNs);
+    }
+
+    /// Creates a bucket that is full now, and gains one token a second.
+    public static TokenBucket oneASecond(int burstTokens, long nowNs) {
+        return new TokenBucket(burstTokens, TimeUnit.SECONDS.toNanos(burstTokens), nowNs);
     }
 
     /// Whether the bucket has no tokens left.

@@ -4,17 +4,19 @@ import java.time.Duration;
 import java.util.Map;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.log.Log;
-import kv.member.log.LogRateLimiter;
+import kv.member.loop.TokenBucket;
 
 /// Counts and logs requests that took longer than `--warning-apply-duration`, with etcd's message.
 /// Any thread.
 public final class SlowRequests {
 
     private static final Log LOG = Log.of(SlowRequests.class);
+    private static final int BURST_LINES = 100;
 
     private final long expectedNs;
     private final MetricRegistry.Counter count;
-    private final LogRateLimiter lines = new LogRateLimiter();
+    /// Null before the first slow request, which tells the time. This object's lock guards it.
+    private TokenBucket lines;
 
     /// @param expectedNs duration above which a request is logged
     public SlowRequests(MetricRegistry metrics, long expectedNs) {
@@ -29,7 +31,14 @@ public final class SlowRequests {
             return false;
         }
         count.increment();
-        return LOG.warns() && lines.tryAcquire(startNs + tookNs);
+        return LOG.warns() && mayLog(startNs + tookNs);
+    }
+
+    private synchronized boolean mayLog(long nowNs) {
+        if (lines == null) {
+            lines = TokenBucket.oneASecond(BURST_LINES, nowNs);
+        }
+        return lines.tryUse(nowNs);
     }
 
     /// Logs a slow request.

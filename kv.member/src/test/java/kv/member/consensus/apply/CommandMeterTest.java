@@ -57,7 +57,7 @@ class CommandMeterTest {
     @Test
     void countsAllSlowRequestsButLogsAHundredAndThenOneASecond() {
         var slow = new SlowRequests(sums, 0);
-        assertEquals(100, LongStream.range(0, 1_000).filter(at -> slow.tells(at, 1)).count());
+        assertEquals(100, LongStream.range(0, 1_000).filter(at -> slow.tells(0, 1)).count());
         assertEquals(1,
                 LongStream.range(0, 199).filter(unused -> slow.tells(1_000_000_000, 1)).count());
         assertEquals(1_199, sums.of("etcd_server_slow_apply_total"));
