@@ -6,6 +6,7 @@
 module kv.plugin.proxy.grpc {
     requires kv.api;
     requires kv.net;
+    requires com.google.common;
     requires com.google.gson;
     requires com.google.protobuf;
 

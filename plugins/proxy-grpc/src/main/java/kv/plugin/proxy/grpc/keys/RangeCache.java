@@ -1,6 +1,9 @@
 package kv.plugin.proxy.grpc.keys;
 
-import java.util.LinkedHashMap;
+import com.google.common.base.Ticker;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -17,18 +20,13 @@ import kv.plugin.proxy.grpc.member.Caller;
 public final class RangeCache {
 
     private static final int MAX_ENTRIES = 2_048;
-    private static final long MAX_BYTES = 64L << 20;
-    private static final long MAX_AGE_NS = 1_000_000_000L;
+    private static final int MAX_BYTES = 64 << 20;
+    private static final Duration MAX_AGE = Duration.ofSeconds(1);
 
-    private final LongSupplier nanoTime;
     private final MetricRegistry.Gauge hits;
     private final MetricRegistry.Gauge misses;
     private final MetricRegistry.Gauge size;
-    /// The cached responses, the oldest one first.
-    private final Map<Question, Answer> answers = new LinkedHashMap<>();
-    private long bytes;
-    private long hitCount;
-    private long missCount;
+    private final Cache<Question, RangeResponse> answers;
 
     /// The key of a cached response: the request, which is serializable, and the client's
     /// permissions.
@@ -39,12 +37,20 @@ public final class RangeCache {
         }
     }
 
-    private record Answer(RangeResponse response, long atNs) {
-    }
-
     /// @param nanoTime returns the current time, such as [System#nanoTime()]
     public RangeCache(LongSupplier nanoTime, MetricRegistry metrics) {
-        this.nanoTime = nanoTime;
+        Ticker time = new Ticker() {
+            @Override
+            public long read() {
+                return nanoTime.getAsLong();
+            }
+        };
+        // A cache has only one limit, so a least weight limits the number of entries.
+        answers = CacheBuilder.newBuilder().concurrencyLevel(1).ticker(time).recordStats()
+                .expireAfterWrite(MAX_AGE).maximumWeight(MAX_BYTES)
+                .weigher((Question _, RangeResponse response) ->
+                        Math.max(response.getSerializedSize(), MAX_BYTES / MAX_ENTRIES))
+                .build();
         hits = metrics.gauge("etcd_grpc_proxy_cache_hits_total",
                 "Total number of cache hits", Map.of());
         misses = metrics.gauge("etcd_grpc_proxy_cache_misses_total",
@@ -59,46 +65,20 @@ public final class RangeCache {
 
     /// Returns the cached response to a request; empty if there is none.
     synchronized Optional<RangeResponse> find(Caller caller, RangeRequest request) {
-        removeOld();
-        Answer answer = answers.get(question(caller, request));
-        if (answer == null) {
-            misses.set(++missCount);
-            return Optional.empty();
-        }
-        hits.set(++hitCount);
-        return Optional.of(answer.response());
+        RangeResponse response = answers.getIfPresent(question(caller, request));
+        hits.set(answers.stats().hitCount());
+        misses.set(answers.stats().missCount());
+        return Optional.ofNullable(response);
     }
 
     synchronized void add(Caller caller, RangeRequest request, RangeResponse response) {
-        Question question = question(caller, request);
-        remove(question);
-        answers.put(question, new Answer(response, nanoTime.getAsLong()));
-        bytes += response.getSerializedSize();
-        while (answers.size() > MAX_ENTRIES || bytes > MAX_BYTES) {
-            remove(answers.keySet().iterator().next());
-        }
+        answers.put(question(caller, request), response);
         size.set(answers.size());
     }
 
     /// Removes the responses to all reads that contain keys which a write may have changed.
     synchronized void forget(KeyRange changed) {
-        answers.keySet().stream().filter(question -> question.range().overlaps(changed))
-                .toList().forEach(this::remove);
+        answers.asMap().keySet().removeIf(question -> question.range().overlaps(changed));
         size.set(answers.size());
-    }
-
-    private void removeOld() {
-        while (!answers.isEmpty()) {
-            Map.Entry<Question, Answer> first = answers.entrySet().iterator().next();
-            if (nanoTime.getAsLong() - first.getValue().atNs() < MAX_AGE_NS) {
-                return;
-            }
-            remove(first.getKey());
-        }
-    }
-
-    private void remove(Question question) {
-        Answer removed = answers.remove(question);
-        bytes -= removed == null ? 0 : removed.response().getSerializedSize();
     }
 }

@@ -1,6 +1,7 @@
 package kv.plugin.proxy.grpc.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.mvccpb.KeyValue;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.plugin.proxy.grpc.member.Caller;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,23 @@ class RangeCacheTest {
         assertEquals(Optional.empty(), cache.find(NOBODY, read("a", "b")));
         now.addAndGet(TimeUnit.SECONDS.toNanos(1));
         assertEquals(Optional.empty(), cache.find(NOBODY, read("a", "")));
+    }
+
+    @Test
+    void limitsTheNumberAndTheSizeOfResponses() {
+        for (int key = 0; key <= 2_048; key++) {
+            cache.add(NOBODY, read("k" + key, ""), RESPONSE);
+        }
+        assertEquals(Optional.empty(), cache.find(NOBODY, read("k0", "")));
+        assertEquals(Optional.of(RESPONSE), cache.find(NOBODY, read("k1", "")));
+
+        RangeResponse large = RangeResponse.newBuilder().addKvs(
+                KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[1 << 20]))).build();
+        for (int key = 0; key < 64; key++) {
+            cache.add(NOBODY, read("large" + key, ""), large);
+        }
+        assertEquals(Optional.empty(), cache.find(NOBODY, read("large0", "")));
+        assertTrue(cache.find(NOBODY, read("large1", "")).isPresent());
     }
 
     @Test
