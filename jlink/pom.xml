@@ -508,6 +508,10 @@
                   <moduleInfoFile>src/modules/com.google.re2j/module-info.java</moduleInfoFile>
                 </module>
                 <module>
+                  <artifact><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>${diff-utils.version}</version></artifact>
+                  <moduleInfoFile>src/modules/io.github.javadiffutils/module-info.java</moduleInfoFile>
+                </module>
+                <module>
                   <artifact><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></artifact>
                   <moduleInfoFile>src/modules/uplot/module-info.java</moduleInfoFile>
                 </module>

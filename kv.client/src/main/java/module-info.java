@@ -16,6 +16,7 @@ module kv.client {
     requires com.google.protobuf;
     requires com.google.re2j;
     requires info.picocli;
+    requires io.github.javadiffutils;
     requires org.snakeyaml.engine;
 
     // `kv.shell` prints the state of the cluster, `kv.admin` serves it to browsers.

@@ -3,6 +3,7 @@ package kv.client.diff;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -69,6 +70,14 @@ class LineDiffTest {
             }
         }
         return length[from.size()][to.size()];
+    }
+
+    @Test
+    void findsAnInsertionOfVeryManyLines() {
+        List<String> to = Stream.of(List.of("a", "b"), Collections.nCopies(5_000, "new"),
+                List.of("c", "d")).flatMap(List::stream).toList();
+        assertEquals(List.of("@@ -2,2 +2,5002 @@"),
+                LineDiff.of(List.of("a", "b", "c", "d"), to, 1).stream().map(Hunk::title).toList());
     }
 
     @Test
