@@ -147,6 +147,7 @@
     <!-- Also in tests/scripts/package.json. -->
     <ace.version>1.44.0</ace.version>
     <diff-utils.version>4.18</diff-utils.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <re2j.version>1.9</re2j.version>
     <kubernetes.version>28.0.0</kubernetes.version>
     <simpleclient.version>0.16.0</simpleclient.version>
@@ -472,6 +473,7 @@
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>${diff-utils.version}</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>ace-builds</artifactId><version>${ace.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>

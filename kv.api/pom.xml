@@ -26,10 +26,15 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
-    <!-- Only for kv.api.report, which plugins cannot see. -->
+    <!-- Only for kv.api.report and kv.api.text, which plugins cannot see. -->
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -23,6 +23,8 @@ module kv.api {
     requires com.google.protobuf;
     // Only for kv.api.report, whose users require it themselves.
     requires static com.google.gson;
+    // Only for TextFileReader, whose users require it themselves or through kv.transport.
+    requires static org.apache.commons.io;
 
     exports kv.api;
     exports kv.api.method;

@@ -17,6 +17,7 @@ module kv.client {
     requires com.google.re2j;
     requires info.picocli;
     requires io.github.javadiffutils;
+    requires org.apache.commons.io; // for kv.api's TextFileReader
     requires org.snakeyaml.engine;
 
     // `kv.shell` prints the state of the cluster, `kv.admin` serves it to browsers.

@@ -24,6 +24,7 @@ module kv.transport {
     requires io.netty.transport.classes.epoll;
     requires io.netty.transport.unix.common;
     requires jdk.net;
+    requires org.apache.commons.io; // for kv.api's TextFileReader
     requires org.bouncycastle.provider;
 
     exports kv.transport;

@@ -6,6 +6,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -108,9 +109,15 @@ public final class Main {
             return Script.run(session, commands.isPresent() ? commands.get()
                     : TextFileReader.of(System.in), options.failFast(), output);
         } catch (IOException e) {
-            output.err().println("Error: cannot read the commands: " + CommandFailure.describe(e));
-            return ExitCode.ERROR.number();
+            return unreadable(e, output);
+        } catch (UncheckedIOException e) {
+            return unreadable(e.getCause(), output);
         }
+    }
+
+    private static int unreadable(IOException cause, Output output) {
+        output.err().println("Error: cannot read the commands: " + CommandFailure.describe(cause));
+        return ExitCode.ERROR.number();
     }
 
     /// Returns whether the command line is valid and contains no command. If so, adds its flags to

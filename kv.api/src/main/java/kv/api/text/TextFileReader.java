@@ -6,17 +6,18 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.StringWriter;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BOMInputStream;
 
 /// Reads text files as editors save them: in UTF-8, or in the encoding that a byte order mark
-/// indicates. Stateless.
+/// indicates. A NUL is invalid, because it shows UTF-16 without a mark, or UTF-32. Stateless.
 public final class TextFileReader {
 
     /// The error message for a text for which [#hasInvalidBytes(String)] is true.
@@ -27,17 +28,15 @@ public final class TextFileReader {
     /// Unlike an exception of the decoder, which reads ahead, it appears in the line that has the
     /// invalid bytes.
     private static final String INVALID_BYTE_MARKER = String.valueOf(Character.MAX_LOW_SURROGATE);
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final int MAX_FILE_BYTES = 1 << 20;
 
     private TextFileReader() {
     }
 
-    /// Returns a reader that decodes the stream. Blocks until the first byte arrives, to detect a
-    /// byte order mark.
+    /// Returns a reader that decodes the stream, and fails when it reaches a NUL. Blocks until
+    /// three bytes have arrived, to detect a byte order mark.
     public static BufferedReader of(InputStream bytes) throws IOException {
-        InputStream buffered = new BufferedInputStream(bytes);
-        return reader(buffered, detectCharset(buffered));
+        return new BufferedReader(new NulRefusingReader(reader(bytes)));
     }
 
     /// Reads and decodes a small file, such as a key, a password or a token.
@@ -58,46 +57,28 @@ public final class TextFileReader {
         }
     }
 
-    /// Decodes a whole file. UTF-16 is recognised even without a byte order mark if the text begins
-    /// with a Latin character.
+    /// Decodes a whole file. Check the result with [#hasInvalidBytes(String)].
     public static String decode(byte[] bytes) {
-        InputStream in = new ByteArrayInputStream(bytes);
         try {
-            boolean unmarked = bytes.length > 1 && (bytes[0] == 0) != (bytes[1] == 0);
-            var text = new StringWriter(bytes.length);
-            reader(in, !unmarked ? detectCharset(in)
-                    : bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE)
-                    .transferTo(text);
-            return text.toString();
+            return IOUtils.toString(reader(new ByteArrayInputStream(bytes)))
+                    .replace("\0", INVALID_BYTE_MARKER);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static BufferedReader reader(InputStream bytes, Charset charset) {
-        return new BufferedReader(new InputStreamReader(bytes, charset.newDecoder()
-                .onMalformedInput(CodingErrorAction.REPLACE).replaceWith(INVALID_BYTE_MARKER)));
-    }
-
-    private static Charset detectCharset(InputStream bytes) throws IOException {
-        for (Charset charset : List.of(
-                StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            if (skipIfPresent(bytes, BYTE_ORDER_MARK.getBytes(charset))) {
-                return charset;
-            }
-        }
-        return StandardCharsets.UTF_8;
-    }
-
-    private static boolean skipIfPresent(InputStream bytes, byte[] mark) throws IOException {
-        bytes.mark(mark.length);
-        for (byte expected : mark) {
-            if (bytes.read() != Byte.toUnsignedInt(expected)) {
-                bytes.reset();
-                return false;
-            }
-        }
-        return true;
+    @SuppressWarnings("deprecation") // a program that embeds kvd may have a version without builder
+    private static Reader reader(InputStream bytes) throws IOException {
+        var buffered = new BufferedInputStream(bytes);
+        buffered.mark(ByteOrderMark.UTF_8.length());
+        ByteOrderMark mark = new BOMInputStream(buffered,
+                ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE).getBOM();
+        // The library's stream would hold back a first line such as "ls" until more input arrives.
+        buffered.reset();
+        buffered.skipNBytes(mark == null ? 0 : mark.length());
+        Charset charset = Charset.forName(mark == null ? "UTF-8" : mark.getCharsetName());
+        return new InputStreamReader(buffered, charset.newDecoder()
+                .onMalformedInput(CodingErrorAction.REPLACE).replaceWith(INVALID_BYTE_MARKER));
     }
 
     /// Whether decoding has replaced invalid bytes in this text, so that storing the text would

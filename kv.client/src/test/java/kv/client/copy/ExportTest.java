@@ -210,6 +210,9 @@ class ExportTest {
         byte[] file = "\n{\"key\":\"a\",\"value\":\"é\"}".getBytes(StandardCharsets.ISO_8859_1);
         assertEquals(TextFileReader.INVALID_UTF8_MESSAGE + " (line 2)",
                 assertThrows(IOException.class, () -> saved(file).next()).getMessage());
+        byte[] unmarked = "{\"key\":\"a\",\"value\":\"b\"}".getBytes(StandardCharsets.UTF_16LE);
+        assertEquals(TextFileReader.INVALID_UTF8_MESSAGE,
+                assertThrows(IOException.class, () -> saved(unmarked).next()).getMessage());
     }
 
     private static ExportReader saved(byte[] file) throws IOException {

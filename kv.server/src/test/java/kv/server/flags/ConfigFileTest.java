@@ -106,12 +106,19 @@ class ConfigFileTest {
             same(SAMPLE.replace("\n", "\r\n"), StandardCharsets.UTF_8);
             same("\uFEFF" + SAMPLE.replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
             same("\uFEFF" + SAMPLE, StandardCharsets.UTF_16BE);
-            same(SAMPLE, StandardCharsets.UTF_16LE);
             same("---\n" + SAMPLE + "...\n", StandardCharsets.UTF_8);
             same(SAMPLE.replace(": ", ":\t"), StandardCharsets.UTF_8);
             same(SAMPLE.strip(), StandardCharsets.UTF_8);
             same(SAMPLE.replace("\n", "   \n"), StandardCharsets.UTF_8);
             same(SAMPLE.replace("its name", "sein Name: für alle"), StandardCharsets.UTF_8);
+        }
+
+        @Test
+        void refusesUtf16WithoutAMark() {
+            RefusedStart refusal = assertThrows(RefusedStart.class,
+                    () -> run(SAMPLE.getBytes(StandardCharsets.UTF_16LE)));
+            assertTrue(refusal.reason().contains("line 1: the text is not in UTF-8"),
+                    refusal.reason());
         }
 
         @Test

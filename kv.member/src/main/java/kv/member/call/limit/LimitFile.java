@@ -33,8 +33,11 @@ record LimitFile(FileAccess files, Path path) {
         try (StoreFile file = files.open(path, OpenMode.READ)) {
             ByteBuffer content = ByteBuffer.allocate((int) Math.min(file.sizeBytes(), MAX_BYTES));
             file.read(content, 0);
-            return JsonParser.parseString(TextFileReader.decode(content.array()))
-                    .getAsJsonArray().asList().stream()
+            String text = TextFileReader.decode(content.array());
+            if (TextFileReader.hasInvalidBytes(text)) {
+                throw new IOException(TextFileReader.INVALID_UTF8_MESSAGE);
+            }
+            return JsonParser.parseString(text).getAsJsonArray().asList().stream()
                     .map(limit -> RateLimit.of(ReportJson.read(limit, LimitRecord.class))).toList();
         } catch (IOException | RuntimeException unreadable) {
             LOG.warn("ignoring the unreadable limits of clients", "path", path,

@@ -37,7 +37,9 @@ public record BackupKey(long id, StreamingAead cipher) {
                     keys.add(of(Base64.getDecoder().decode(line)));
                 } else if (!line.isEmpty() && !line.startsWith("#")) {
                     throw unusable("line " + (i + 1) + " of " + file
-                            + " is not 32 bytes in Base64");
+                            + (TextFileReader.hasInvalidBytes(line)
+                                    ? ": " + TextFileReader.INVALID_UTF8_MESSAGE
+                                    : " is not 32 bytes in Base64"));
                 }
             }
         } catch (IOException | GeneralSecurityException e) {

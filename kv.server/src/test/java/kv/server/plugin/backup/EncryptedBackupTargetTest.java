@@ -136,6 +136,9 @@ class EncryptedBackupTargetTest extends BackupTargetContract {
             Files.write(file, (mark + "# clé\r\n" + OLD_KEY + "\r\n").getBytes(charset));
             assertEquals(id, BackupKey.readAll(file).getFirst().id(), charset);
         }
+        Files.write(file, OLD_KEY.getBytes("UTF-16LE"));
+        assertTrue(assertThrows(RefusedStart.class, () -> BackupKey.readAll(file)).reason()
+                .contains("save the file as UTF-8"));
         assertTrue(assertThrows(RefusedStart.class, () -> with("\n".repeat(1 << 20) + OLD_KEY))
                 .reason().contains("megabyte"));
     }

@@ -121,11 +121,12 @@ record Pem(String label, byte[] bytes) {
     /// The message for a file that lacks something, with a hint if it only looks like PEM.
     static String lacks(List<Pem> blocks, String what) {
         Pem first = blocks.getFirst();
-        if (first.label.isEmpty() && parseSaved(first.bytes).isPresent()) {
+        String text = first.label.isEmpty()
+                ? new String(first.bytes, StandardCharsets.ISO_8859_1) : "";
+        boolean skipped = text.replace("\0", "").contains("-----BEGIN");
+        if (skipped && (text.contains("\0") || parseSaved(first.bytes).isPresent())) {
             return "holds no " + what + ": save it as UTF-8 without a byte order mark";
         }
-        boolean skipped = first.label.isEmpty()
-                && new String(first.bytes, StandardCharsets.ISO_8859_1).contains("-----BEGIN");
         return "holds no " + what + (skipped ? ": a PEM block must be complete, in base64, and have"
                 + " nothing before -----BEGIN in its line" : "");
     }

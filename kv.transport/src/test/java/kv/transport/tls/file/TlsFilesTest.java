@@ -121,6 +121,15 @@ class TlsFilesTest {
     }
 
     @Test
+    void namesTheEncodingOfAKeyInUtf16WithoutAMark() throws IOException {
+        authority.issue("unmarked", "unmarked");
+        var key = new TlsFile("--key-file", authority.file("unmarked.key"));
+        Files.write(key.path(), Files.readString(key.path()).getBytes(StandardCharsets.UTF_16LE));
+        assertTrue(assertThrows(BadTlsFile.class, () -> PrivateKeys.read(key))
+                .getMessage().contains("save it as UTF-8"));
+    }
+
+    @Test
     void findsTheAuthoritiesOfTheSystem() throws IOException {
         X509Certificate bundled = authority.issue("bundled", "bundled");
         X509Certificate single = authority.issue("single", "single");

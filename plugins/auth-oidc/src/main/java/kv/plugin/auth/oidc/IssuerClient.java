@@ -143,7 +143,10 @@ record IssuerClient(String issuer, URI discoveryUrl, Optional<URI> keys, Optiona
             throw new IOException("cannot read oidc.token-file " + file + ": " + e, e);
         }
         if (!token.matches("[!-~]+")) {
-            throw new IOException("oidc.token-file " + file + " must contain one token");
+            throw new IOException("oidc.token-file " + file
+                    + (TextFileReader.hasInvalidBytes(token)
+                            ? ": " + TextFileReader.INVALID_UTF8_MESSAGE
+                            : " must contain one token"));
         }
         return token;
     }
