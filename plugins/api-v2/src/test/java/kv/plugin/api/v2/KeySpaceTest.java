@@ -10,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -230,6 +231,23 @@ class KeySpaceTest {
         checksWhileBehind.set(1);
         assertEquals(401, send(late, put("/v2/keys/a", "changed")).awaitEnd().status());
         assertEquals(stored, cluster.dump());
+
+        TestExchange refused = send(late, TestExchange.get("/v2/members")).awaitEnd();
+        assertEquals(
+                "401 {Content-Type=application/json} {\"message\":\"Insufficient credentials\"}",
+                refused.status() + " " + refused.responseHeaders() + " " + refused.text());
+    }
+
+    @Test
+    void explainsThatItHasNoUsersOfItsOwn() {
+        V2Handler member = member();
+        for (String path : List.of("enable", "users", "users/ann", "roles/", "roles/guest")) {
+            TestExchange refused = send(member, TestExchange.get("/v2/auth/" + path)).awaitEnd();
+            assertEquals(404, refused.status());
+            assertEquals(Map.of("Content-Type", "application/json", "X-Etcd-Cluster-Id",
+                    Long.toHexString(MemoryMember.CLUSTER_ID)), refused.responseHeaders());
+            assertTrue(refused.text().contains("the v3 API"), refused.text());
+        }
     }
 
     @Test

@@ -14,26 +14,47 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import kv.plugin.api.v2.http.V2Handler;
 import kv.tck.http.TestExchange;
 import org.junit.jupiter.api.Test;
 
-/// Sends the requests of a session recorded with etcd 3.4 and compares the responses. Only the
-/// expiry times of keys may differ.
+/// Sends the requests of sessions recorded with etcd, and compares the responses. Only the expiry
+/// times of keys, the cluster's id and the position in the log may differ.
 class RecordedSessionTest {
 
-    private static final Path SESSION = Path.of(System.getProperty("kvd.root"),
-            "tests", "golden", "v2", "session-3.4.23.jsonl");
-    private static final List<String> HEADERS =
-            List.of("Content-Type", "X-Etcd-Index", "Allow", "X-Content-Type-Options");
+    private static final Path SESSIONS =
+            Path.of(System.getProperty("kvd.root"), "tests", "golden", "v2");
+    /// The headers whose values differ, with those of [MemberServices].
+    private static final Map<String, String> OWN_VALUES = Map.of(
+            "X-Etcd-Cluster-Id", Long.toHexString(MemoryMember.CLUSTER_ID),
+            "X-Raft-Index", "7", "X-Raft-Term", "2");
     private static final Duration PAST_ITS_TIME = Duration.ofMillis(1_100);
 
     private final TestClock clock = new TestClock();
+    private UnaryOperator<Map<String, String>> recordedPart = UnaryOperator.identity();
 
+    /// The long session is of etcd 3.4, because 3.5 fails to update a directory. It has only the
+    /// headers with fixed values, in lower case.
     @Test
     void respondsLikeEtcd() throws IOException {
-        List<String> exchanges = Files.readAllLines(SESSION);
-        assertTrue(exchanges.size() > 100);
+        recordedPart = headers -> headers.entrySet().stream()
+                .filter(header -> !OWN_VALUES.containsKey(header.getKey()))
+                .collect(Collectors.toMap(
+                        header -> header.getKey().toLowerCase(Locale.ROOT), Map.Entry::getValue));
+        replay("session-3.4.23.jsonl");
+    }
+
+    /// This session has all headers but those that the HTTP protocols add.
+    @Test
+    void sendsTheHeadersOfEtcd() throws IOException {
+        replay("session-3.5.37.jsonl");
+    }
+
+    private void replay(String session) throws IOException {
+        List<String> exchanges = Files.readAllLines(SESSIONS.resolve(session));
+        assertTrue(exchanges.size() > 40);
         try (var handler = new V2Handler(
                 MemberServices.over(new MemoryMember()), clock)) {
             for (String line : exchanges) {
@@ -67,17 +88,16 @@ class RecordedSessionTest {
         return exchange;
     }
 
-    private static void compare(JsonObject request, JsonObject recorded, TestExchange exchange) {
+    private void compare(JsonObject request, JsonObject recorded, TestExchange exchange) {
         Map<String, String> expected = new TreeMap<>();
-        JsonObject headers = recorded.getAsJsonObject("headers");
-        Map<String, String> actual = new TreeMap<>();
-        for (String name : HEADERS) {
-            expected.put(name, text(headers, name.toLowerCase(Locale.ROOT)));
-            actual.put(name, exchange.responseHeaders().getOrDefault(name, ""));
-        }
+        recorded.getAsJsonObject("headers").asMap().forEach((name, value) ->
+                expected.put(name, OWN_VALUES.getOrDefault(name, value.getAsString())));
+        Map<String, String> actual = new TreeMap<>(recordedPart.apply(exchange.responseHeaders()));
+        // The HTTP protocols omit the body of a response to HEAD.
+        String body = text(request, "method").equals("HEAD") ? "" : exchange.text();
         assertEquals(recorded.get("status") + " " + expected + "\n"
                         + withoutTimes(text(recorded, "body")),
-                exchange.status() + " " + actual + "\n" + withoutTimes(exchange.text()),
+                exchange.status() + " " + actual + "\n" + withoutTimes(body),
                 request.toString());
     }
 

@@ -46,7 +46,7 @@ final class KeyResponses {
     static Map<String, String> headers(StatusResponse status, long index) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Content-Type", "application/json");
-        headers.put("X-Etcd-Cluster-Id", Long.toHexString(status.getHeader().getClusterId()));
+        headers.put(JsonReplies.CLUSTER_ID, Long.toHexString(status.getHeader().getClusterId()));
         headers.put("X-Etcd-Index", Long.toUnsignedString(index));
         headers.put("X-Raft-Index", Long.toUnsignedString(status.getRaftIndex()));
         headers.put("X-Raft-Term", Long.toUnsignedString(status.getRaftTerm()));

@@ -5,7 +5,6 @@ import com.google.protobuf.MessageLite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import kv.api.ErrorCode;
@@ -39,32 +38,30 @@ record MembersHandler(MemberAccess member) {
     private static final int UNAVAILABLE = 503;
 
     /// Handles `/v2/machines`, which returns the client URLs of all members.
-    void machines(HttpExchange exchange) {
-        if (!exchange.method().equals("GET") && !exchange.method().equals("HEAD")) {
-            JsonReplies.wrongMethod(exchange, "GET,HEAD");
-            return;
-        }
-        member.members(list -> exchange.respond(JsonReplies.OK,
-                Map.of("Content-Type", "text/plain; charset=utf-8"),
+    void machines(JsonReplies reply) {
+        member.members(list -> reply.text(JsonReplies.OK,
                 list.getMembersList().stream().flatMap(one -> one.getClientURLsList().stream())
-                        .sorted().collect(Collectors.joining(", "))
-                        .getBytes(StandardCharsets.UTF_8)),
-                refusal -> failed(exchange, refusal));
+                        .sorted().collect(Collectors.joining(", "))),
+                refusal -> failed(reply, refusal));
     }
 
     /// Handles `/v2/members` and all paths below it.
     ///
     /// @param client changes are made in its name
-    void members(HttpExchange exchange, CallContext client) {
-        String id = id(exchange);
-        switch (exchange.method()) {
-            case "GET" -> get(exchange, id);
-            case "POST" -> readUrls(exchange).ifPresent(urls -> add(exchange, client, urls));
-            case "PUT" -> readId(exchange, id).ifPresent(number ->
-                    readUrls(exchange).ifPresent(urls -> update(exchange, client, number, urls)));
-            case "DELETE" -> readId(exchange, id)
-                    .ifPresent(number -> remove(exchange, client, number));
-            default -> JsonReplies.wrongMethod(exchange, "GET,POST,DELETE,PUT");
+    void members(JsonReplies plain, CallContext client) {
+        member.status(status -> client.loop().execute(
+                () -> members(plain.withClusterId(status), client, status.getLeader())),
+                refusal -> failed(plain, refusal));
+    }
+
+    private void members(JsonReplies reply, CallContext client, long leader) {
+        String id = id(reply.exchange());
+        switch (reply.exchange().method()) {
+            case "POST" -> readUrls(reply).ifPresent(urls -> add(reply, client, urls));
+            case "PUT" -> readId(reply, id).ifPresent(number ->
+                    readUrls(reply).ifPresent(urls -> update(reply, client, number, urls)));
+            case "DELETE" -> readId(reply, id).ifPresent(number -> remove(reply, client, number));
+            default -> get(reply, id, leader);
         }
     }
 
@@ -95,46 +92,44 @@ record MembersHandler(MemberAccess member) {
         return PeerUrls.read(new String(exchange.body(), StandardCharsets.UTF_8));
     }
 
-    private void get(HttpExchange exchange, String what) {
+    private void get(JsonReplies reply, String what, long leader) {
         switch (what) {
-            case "" -> member.members(list -> JsonReplies.document(exchange, JsonReplies.OK,
+            case "" -> member.members(list -> reply.document(JsonReplies.OK,
                     GoJson.of(json -> writeAll(json, list.getMembersList())) + "\n"),
-                    refusal -> failed(exchange, refusal));
-            case "leader" -> member.status(status -> member.members(
-                    list -> leader(exchange, list.getMembersList(), status.getLeader()),
-                    refusal -> failed(exchange, refusal)),
-                    refusal -> failed(exchange, refusal));
-            default -> JsonReplies.error(exchange, JsonReplies.NOT_FOUND, "Not found");
+                    refusal -> failed(reply, refusal));
+            case "leader" -> member.members(list -> leader(reply, list.getMembersList(), leader),
+                    refusal -> failed(reply, refusal));
+            default -> reply.error(JsonReplies.NOT_FOUND, "Not found");
         }
     }
 
-    private static void leader(HttpExchange exchange, List<Member> members, long id) {
+    private static void leader(JsonReplies reply, List<Member> members, long id) {
         members.stream().filter(one -> one.getID() == id).findFirst().ifPresentOrElse(
-                one -> document(exchange, JsonReplies.OK, one),
-                () -> JsonReplies.error(exchange, UNAVAILABLE, "During election"));
+                one -> document(reply, JsonReplies.OK, one),
+                () -> reply.error(UNAVAILABLE, "During election"));
     }
 
-    private void add(HttpExchange exchange, CallContext client, List<String> urls) {
+    private void add(JsonReplies reply, CallContext client, List<String> urls) {
         member.addMember(client, MemberAddRequest.newBuilder().addAllPeerURLs(urls).build(),
-                added -> document(exchange, CREATED, added.getMember()),
-                refusal -> refuse(exchange, refusal, ""));
+                added -> document(reply, CREATED, added.getMember()),
+                refusal -> refuse(reply, refusal, ""));
     }
 
-    private void update(HttpExchange exchange, CallContext client, long id, List<String> urls) {
+    private void update(JsonReplies reply, CallContext client, long id, List<String> urls) {
         member.updateMember(client,
                 MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(urls).build(),
-                updated -> exchange.respond(NO_CONTENT, Map.of(), new byte[0]),
-                refusal -> refuse(exchange, refusal, Long.toHexString(id)));
+                updated -> reply.send(NO_CONTENT, ""),
+                refusal -> refuse(reply, refusal, Long.toHexString(id)));
     }
 
-    private void remove(HttpExchange exchange, CallContext client, long id) {
+    private void remove(JsonReplies reply, CallContext client, long id) {
         member.removeMember(client, MemberRemoveRequest.newBuilder().setID(id).build(),
-                removed -> exchange.respond(NO_CONTENT, Map.of(), new byte[0]),
-                refusal -> refuse(exchange, refusal, Long.toHexString(id)));
+                removed -> reply.send(NO_CONTENT, ""),
+                refusal -> refuse(reply, refusal, Long.toHexString(id)));
     }
 
-    private static void document(HttpExchange exchange, int status, Member member) {
-        JsonReplies.document(exchange, status, GoJson.of(json -> write(json, member)) + "\n");
+    private static void document(JsonReplies reply, int status, Member member) {
+        reply.document(status, GoJson.of(json -> write(json, member)) + "\n");
     }
 
     private static void writeAll(JsonWriter json, List<Member> members) throws IOException {
@@ -162,53 +157,53 @@ record MembersHandler(MemberAccess member) {
     }
 
     /// Parses a member id. If it is invalid, sends the error response and returns an empty result.
-    private static Optional<Long> readId(HttpExchange exchange, String id) {
+    private static Optional<Long> readId(JsonReplies reply, String id) {
         if (id.isEmpty()) {
-            JsonReplies.wrongMethod(exchange, "");
+            reply.wrongMethod();
             return Optional.empty();
         }
         try {
             return Optional.of(Long.parseUnsignedLong(id, 16));
         } catch (NumberFormatException e) {
-            JsonReplies.error(exchange, JsonReplies.NOT_FOUND, "No such member: " + id);
+            reply.error(JsonReplies.NOT_FOUND, "No such member: " + id);
             return Optional.empty();
         }
     }
 
     /// Parses the URLs in the request's body. If they are invalid, sends the error response and
     /// returns an empty result.
-    private static Optional<List<String>> readUrls(HttpExchange exchange) {
-        String type = exchange.header("Content-Type").orElse("").split(";", 2)[0].strip();
+    private static Optional<List<String>> readUrls(JsonReplies reply) {
+        String type = reply.exchange().header("Content-Type").orElse("").split(";", 2)[0].strip();
         if (!type.equalsIgnoreCase(JSON)) {
-            JsonReplies.error(exchange, UNSUPPORTED_TYPE,
+            reply.error(UNSUPPORTED_TYPE,
                     "Bad Content-Type " + type + ", accept " + JSON);
             return Optional.empty();
         }
         try {
-            return Optional.of(urls(exchange));
+            return Optional.of(urls(reply.exchange()));
         } catch (IllegalArgumentException e) {
-            JsonReplies.error(exchange, BAD_REQUEST, e.getMessage());
+            reply.error(BAD_REQUEST, e.getMessage());
             return Optional.empty();
         }
     }
 
-    private static void refuse(HttpExchange exchange, KvException refusal, String id) {
+    private static void refuse(JsonReplies reply, KvException refusal, String id) {
         ErrorCode code = refusal.code().orElse(null);
         if (code == ErrorCode.MEMBER_NOT_FOUND) {
-            JsonReplies.error(exchange, JsonReplies.NOT_FOUND, "No such member: " + id);
+            reply.error(JsonReplies.NOT_FOUND, "No such member: " + id);
         } else if (code == ErrorCode.PEER_URL_EXISTS || code == ErrorCode.MEMBER_EXISTS) {
-            JsonReplies.error(exchange, CONFLICT, code == ErrorCode.MEMBER_EXISTS
+            reply.error(CONFLICT, code == ErrorCode.MEMBER_EXISTS
                     ? "membership: ID exists" : "membership: peerURL exists");
         } else if (refusal.status() == StatusCode.RESOURCE_EXHAUSTED) {
-            JsonReplies.error(exchange, TOO_MANY_REQUESTS, refusal.getMessage());
+            reply.error(TOO_MANY_REQUESTS, refusal.getMessage());
         } else {
-            failed(exchange, refusal);
+            failed(reply, refusal);
         }
     }
 
-    private static void failed(HttpExchange exchange, KvException refusal) {
+    private static void failed(JsonReplies reply, KvException refusal) {
         System.getLogger(MembersHandler.class.getName()).log(System.Logger.Level.WARNING,
                 "a request of the v2 API about members failed: {0}", refusal.getMessage());
-        JsonReplies.error(exchange, FAILED, "Internal Server Error");
+        reply.error(FAILED, "Internal Server Error");
     }
 }

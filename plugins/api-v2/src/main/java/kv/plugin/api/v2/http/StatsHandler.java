@@ -3,10 +3,10 @@ package kv.plugin.api.v2.http;
 import com.google.gson.JsonObject;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Set;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.StatusResponse;
-import kv.api.spi.http.HttpExchange;
 import kv.plugin.api.v2.json.GoJson;
 import kv.plugin.api.v2.store.KeySpace;
 
@@ -17,6 +17,8 @@ import kv.plugin.api.v2.store.KeySpace;
 record StatsHandler(KeySpace keys, Instant started) {
 
     static final String PREFIX = "/v2/stats";
+    static final Set<String> PATHS =
+            Set.of(PREFIX + "/store", PREFIX + "/self", PREFIX + "/leader");
 
     private static final int FORBIDDEN = 403;
 
@@ -24,31 +26,27 @@ record StatsHandler(KeySpace keys, Instant started) {
         this(keys, clock.instant());
     }
 
-    void handle(HttpExchange exchange) {
-        String name = exchange.path().substring(PREFIX.length());
-        if (!name.equals("/store") && !name.equals("/self") && !name.equals("/leader")) {
-            JsonReplies.notFound(exchange);
-        } else if (!exchange.method().equals("GET")) {
-            JsonReplies.wrongMethod(exchange, "GET");
-        } else if (name.equals("/store")) {
-            keys.statistics(json -> JsonReplies.document(exchange, JsonReplies.OK, json));
+    void handle(JsonReplies reply) {
+        String name = reply.exchange().path().substring(PREFIX.length());
+        if (name.equals("/store")) {
+            keys.statistics(json -> reply.document(JsonReplies.OK, json));
         } else {
             keys.member().status(status -> keys.member().members(
-                    members -> answer(exchange, name, status, members),
-                    refusal -> JsonReplies.error(exchange, 500, refusal.getMessage())),
-                    refusal -> JsonReplies.error(exchange, 500, refusal.getMessage()));
+                    members -> answer(reply, name, status, members),
+                    refusal -> reply.error(500, refusal.getMessage())),
+                    refusal -> reply.error(500, refusal.getMessage()));
         }
     }
 
-    private void answer(HttpExchange exchange, String name, StatusResponse status,
+    private void answer(JsonReplies reply, String name, StatusResponse status,
             MemberListResponse members) {
         boolean leads = status.getLeader() == status.getHeader().getMemberId();
         if (name.equals("/self")) {
-            JsonReplies.document(exchange, JsonReplies.OK, self(status, members, leads));
+            reply.document(JsonReplies.OK, self(status, members, leads));
         } else if (leads) {
-            JsonReplies.document(exchange, JsonReplies.OK, leader(status, members));
+            reply.document(JsonReplies.OK, leader(status, members));
         } else {
-            JsonReplies.error(exchange, FORBIDDEN, "not current leader");
+            reply.error(FORBIDDEN, "not current leader");
         }
     }
 

@@ -20,7 +20,7 @@ final class Replica {
 
     /// The index before the first change. It is the number of log entries that a member of etcd 3.4
     /// has at its start.
-    private static final long FIRST_INDEX = 3;
+    static final long FIRST_INDEX = 3;
     private static final int PAGE_KEYS = 1_000;
 
     private static final System.Logger LOG = System.getLogger(Replica.class.getName());

@@ -17,7 +17,8 @@ final class WatcherHub {
     ///
     /// @param index the index of the last change before the new history
     void restart(long index) {
-        history.restart(index + 1);
+        // Before the first change, no event is missing from the history.
+        history.restart(index == Replica.FIRST_INDEX ? 0 : index + 1);
         waiting.forEach(Watcher::end);
         waiting.clear();
     }
