@@ -53,6 +53,14 @@ public interface HttpExchange {
     /// Starts a response of unknown length (chunked).
     HttpBody stream(int status, Map<String, String> headers);
 
+    /// Starts a response with `Content-Length` whose body is sent in pieces. The default sends it
+    /// like one of unknown length.
+    ///
+    /// @param lengthBytes the exact number of bytes that will be written
+    default HttpBody stream(int status, Map<String, String> headers, long lengthBytes) {
+        return stream(status, headers);
+    }
+
     /// Accepts the request as the handshake of a WebSocket, which completes this exchange. Must be
     /// called before the handler returns.
     ///
@@ -77,7 +85,7 @@ public interface HttpExchange {
     /// Runs `action` if the client disconnects before the response is complete.
     void onClose(Runnable action);
 
-    /// A chunked response in progress. Used by one thread at a time.
+    /// A streamed response in progress. Used by one thread at a time.
     interface HttpBody {
 
         /// Whether the connection can take more. Data written while this is false is buffered
@@ -92,7 +100,7 @@ public interface HttpExchange {
             // nothing to do: this default is always ready
         }
 
-        /// Sends one chunk.
+        /// Sends one piece, which is one chunk if the length is unknown.
         void write(byte[] piece);
 
         /// Ends the response.

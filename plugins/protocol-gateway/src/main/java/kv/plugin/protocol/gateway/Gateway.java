@@ -14,6 +14,7 @@ import kv.api.spi.http.HttpHandler;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.plugin.protocol.gateway.call.BidirectionalCall;
+import kv.plugin.protocol.gateway.call.ResponseBuffers;
 import kv.plugin.protocol.gateway.call.Responses;
 import kv.plugin.protocol.gateway.call.ServerStreamingCall;
 import kv.plugin.protocol.gateway.call.SocketExchange;
@@ -34,14 +35,14 @@ final class Gateway implements HttpHandler {
             new KvException(StatusCode.INVALID_ARGUMENT, "Bad Request");
 
     private final Dispatcher dispatcher;
-    private final MemoryBudget memory;
+    private final ResponseBuffers buffers;
     private final GrpcCallMetrics metrics;
     private final Map<String, GrpcMethodMetrics> byMethod = new ConcurrentHashMap<>();
 
     Gateway(Dispatcher dispatcher, MemoryBudget memory, MetricRegistry metrics) {
         this.metrics = new GrpcCallMetrics(metrics);
         this.dispatcher = dispatcher;
-        this.memory = memory;
+        this.buffers = new ResponseBuffers(memory);
     }
 
     @Override
@@ -80,7 +81,7 @@ final class Gateway implements HttpHandler {
                     byMethod.computeIfAbsent(method, absent -> metrics.of(route));
             switch (route) {
                 case Route.OfUnary<?, ?, ?> unary ->
-                        UnaryCall.serve(exchange, unary, counts, memory);
+                        UnaryCall.serve(exchange, unary, counts, buffers);
                 case Route.OfServerStreaming<?, ?, ?> streaming ->
                         ServerStreamingCall.serve(exchange, streaming, counts);
                 case Route.OfBidirectional<?, ?, ?> both ->

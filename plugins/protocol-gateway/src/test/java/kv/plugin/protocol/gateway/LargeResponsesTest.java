@@ -10,15 +10,22 @@ import java.util.List;
 import java.util.Optional;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.meter.GrpcCallMetrics;
 import kv.api.method.Dispatcher;
+import kv.api.method.Route;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.service.KvService;
 import kv.api.service.Reply;
+import kv.api.service.ReplyStream;
 import kv.api.service.Services;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.plugin.protocol.gateway.call.ResponseBuffers;
+import kv.plugin.protocol.gateway.call.UnaryCall;
+import kv.plugin.protocol.gateway.json.ResponseWriter;
+import kv.testing.Polling;
 import org.junit.jupiter.api.Test;
 
 /// Requests responses of 3 MB from a gateway that has memory to convert one of them at a time.
@@ -31,9 +38,9 @@ class LargeResponsesTest {
 
     private final List<Reply<RangeResponse>> open = new ArrayList<>();
     private final MemoryBudget memory = new MemoryBudget(8 * VALUE_BYTES + 1_000_000);
-    private final Gateway gateway = new Gateway(
-            new Dispatcher(Services.none().with(KvService.class, service())), memory,
-            MetricRegistry.none());
+    private final Dispatcher dispatcher =
+            new Dispatcher(Services.none().with(KvService.class, service()));
+    private final Gateway gateway = new Gateway(dispatcher, memory, MetricRegistry.none());
 
     @SuppressWarnings("unchecked")
     private KvService service() {
@@ -65,6 +72,73 @@ class LargeResponsesTest {
             slow.catchUp();
         }
         assertEquals(0, memory.usedBytes());
+    }
+
+    @Test
+    void aCompleteResponseHasItsLength() {
+        assertReadsItsLength(request(), RESPONSE);
+    }
+
+    private void assertReadsItsLength(SlowClient client, RangeResponse response) {
+        int jsonBytes = ResponseWriter.message(response).length;
+        assertEquals(jsonBytes, client.lengthBytes);
+        assertEquals(jsonBytes, memory.usedBytes());
+        for (int piece = 0; piece < 100; piece++) {
+            client.catchUp();
+        }
+        assertEquals(jsonBytes, client.received());
+        assertEquals(0, memory.usedBytes());
+    }
+
+    /// Begins the newest open response in parts, with one part of 3 MB.
+    private ReplyStream<RangeResponse> firstPart() {
+        ReplyStream<RangeResponse> parts =
+                open.getLast().inParts(RESPONSE.getSerializedSize(), 1).orElseThrow();
+        parts.next(RESPONSE);
+        return parts;
+    }
+
+    @Test
+    void partsAreCollectedWhileTheyFitAQuarterOfTheMemory() {
+        RangeResponse last = RangeResponse.newBuilder().setCount(1).build();
+        for (int round = 0; round < 2; round++) {
+            SlowClient first = unanswered();
+            ReplyStream<RangeResponse> collected = firstPart();
+            assertEquals(0, first.received());
+
+            SlowClient second = unanswered();
+            firstPart();
+            assertEquals(-1, second.lengthBytes);
+            assertTrue(second.received() > VALUE_BYTES);
+
+            collected.next(last);
+            collected.complete();
+            assertReadsItsLength(first, RESPONSE.toBuilder().mergeFrom(last).build());
+        }
+    }
+
+    @Test
+    void collectedPartsAreForgottenWhenTheCallFailsOrItsClientLeaves() {
+        SlowClient refused = unanswered();
+        firstPart().fail(new KvException(ErrorCode.COMPACTED));
+        assertEquals(400, refused.status());
+        assertEquals(0, memory.usedBytes());
+
+        SlowClient gone = unanswered();
+        ReplyStream<RangeResponse> parts = firstPart();
+        assertTrue(memory.usedBytes() > VALUE_BYTES);
+        gone.leave();
+        parts.next(RESPONSE);
+        assertEquals(0, memory.usedBytes());
+    }
+
+    @Test
+    void aResponseIsBrokenOffWhenItsClientStopsReading() {
+        var client = new SlowClient("/v3/kv/range", "{\"key\":\"aw==\"}");
+        var route = (Route.OfUnary<?, ?, ?>) dispatcher.find(Paths.ALL.get(client.path()));
+        UnaryCall.serve(client, route, new GrpcCallMetrics(MetricRegistry.none()).of(route),
+                new ResponseBuffers(memory, new MemoryBudget(0), 1));
+        Polling.await("the end of the response", () -> client.brokenOff && memory.usedBytes() == 0);
     }
 
     @Test

@@ -15,6 +15,9 @@ final class SlowClient extends TestExchange implements HttpExchange.HttpBody {
     /// Null if the body is complete.
     OpenBody open;
     boolean mayIdle;
+    /// The announced length of a streamed response; -1 if there is none.
+    long lengthBytes = -1;
+    volatile boolean brokenOff;
     private boolean stalled;
     private int status;
     private int received;
@@ -64,6 +67,17 @@ final class SlowClient extends TestExchange implements HttpExchange.HttpBody {
     @Override
     public HttpBody stream(int status, Map<String, String> headers) {
         return this;
+    }
+
+    @Override
+    public HttpBody stream(int status, Map<String, String> headers, long lengthBytes) {
+        this.lengthBytes = lengthBytes;
+        return this;
+    }
+
+    @Override
+    public void breakOff() {
+        brokenOff = true;
     }
 
     @Override

@@ -16,7 +16,7 @@ abstract sealed class GatewayCall implements CallContext permits UnaryCall, Stre
 
     /// Memory that the conversion to JSON needs, as a multiple of the encoded message: the message
     /// itself, its decoded form, and the text in a buffer that grows by doubling.
-    private static final int CONVERSION = 8;
+    static final int CONVERSION = 8;
 
     private static final System.Logger LOG = System.getLogger(GatewayCall.class.getName());
 

@@ -8,14 +8,16 @@ import kv.api.service.ReplyStream;
 import kv.api.spi.http.HttpExchange.HttpBody;
 import kv.plugin.protocol.gateway.json.PartsWriter;
 
-/// The response to a unary call, as one JSON object that is sent in parts, as fast as the client
-/// reads it. The HTTP status is sent with the first part, so earlier errors reach the client.
+/// The response to a unary call that is too large for [CollectedParts], as one JSON object that is
+/// sent in chunks, as fast as the client reads it. The HTTP status is sent with the first part, so
+/// earlier errors reach the client.
 ///
 /// @param <R> the response message
 final class PartedBody<R extends MessageLite> implements ReplyStream<R> {
 
+    static final int PART_BYTES = 128 << 10;
+
     private static final System.Logger LOG = System.getLogger(PartedBody.class.getName());
-    private static final int PART_BYTES = 128 << 10;
 
     private final GatewayCall call;
     private final PartsWriter json = new PartsWriter();

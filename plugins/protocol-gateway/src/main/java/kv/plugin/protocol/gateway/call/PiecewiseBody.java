@@ -1,47 +1,88 @@
 package kv.plugin.protocol.gateway.call;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpExchange.HttpBody;
 
-/// Sends a large response in pieces, as fast as the client reads it. Confined to the connection's
-/// event loop.
+/// Holds the JSON of a large response in counted memory, and sends it with its length, as fast as
+/// the client reads it. One thread at a time adds text; [#send] then passes the body to the
+/// connection's event loop.
 final class PiecewiseBody {
 
     private static final int PIECE_BYTES = 64 << 10;
 
-    private final HttpBody body;
-    private final Runnable sent;
-    private final byte[] content;
-    private int at;
+    private final ResponseBuffers buffers;
+    private final Queue<byte[]> pieces = new ArrayDeque<>();
+    private final AtomicLong reservedBytes;
+    private final AtomicLong countedBytes = new AtomicLong();
+    private volatile boolean released;
+    private long lengthBytes;
+    /// Completes when the client takes more, and fails if that takes too long.
+    private volatile CompletableFuture<Void> progress = CompletableFuture.completedFuture(null);
 
-    private PiecewiseBody(HttpBody body, byte[] content, Runnable sent) {
-        this.body = body;
-        this.content = content;
-        this.sent = sent;
+    /// @param reservedBytes what the body has of the room for collected responses
+    PiecewiseBody(ResponseBuffers buffers, long reservedBytes) {
+        this.buffers = buffers;
+        this.reservedBytes = new AtomicLong(reservedBytes);
     }
 
-    /// Begins the response. Any thread.
-    ///
-    /// @param sent called when the last piece was passed on
-    static void send(HttpExchange exchange, byte[] content, Runnable sent) {
+    /// Appends text.
+    void add(byte[] text) {
+        buffers.memory().take(text.length);
+        countedBytes.addAndGet(text.length);
+        lengthBytes += text.length;
+        for (int start = 0; start < text.length; start += PIECE_BYTES) {
+            pieces.add(Arrays.copyOfRange(text, start, Math.min(text.length, start + PIECE_BYTES)));
+        }
+        if (released) {
+            release();
+        }
+    }
+
+    /// Begins the response.
+    void send(HttpExchange exchange) {
         exchange.loop().execute(() -> {
-            var sending = new PiecewiseBody(
-                    exchange.stream(200, Responses.SERVED), content, sent);
-            sending.body.onReady(sending::resume);
-            sending.resume();
+            HttpBody body = exchange.stream(200, Responses.SERVED, lengthBytes);
+            body.onReady(() -> resume(exchange, body));
+            resume(exchange, body);
         });
     }
 
-    private void resume() {
-        while (at < content.length && body.ready()) {
-            int end = Math.min(content.length, at + PIECE_BYTES);
-            body.write(Arrays.copyOfRange(content, at, end));
-            at = end;
-            if (at == content.length) {
+    private void resume(HttpExchange exchange, HttpBody body) {
+        progress.complete(null);
+        while (!pieces.isEmpty() && body.ready()) {
+            body.write(pieces.remove());
+            if (pieces.isEmpty()) {
                 body.end();
-                sent.run();
+                release();
             }
         }
+        if (!pieces.isEmpty() && !released) {
+            progress = new CompletableFuture<>();
+            progress.orTimeout(buffers.stallMs(), TimeUnit.MILLISECONDS)
+                    .exceptionallyAsync(stalled -> breakOff(body), exchange.loop());
+        }
+    }
+
+    private Void breakOff(HttpBody body) {
+        if (!pieces.isEmpty()) {
+            pieces.clear();
+            body.breakOff();
+            release();
+        }
+        return null;
+    }
+
+    /// Gives the memory back. Any thread.
+    void release() {
+        released = true;
+        progress.complete(null); // or else its timer would keep the text
+        buffers.collectingRoom().release(reservedBytes.getAndSet(0));
+        buffers.memory().release(countedBytes.getAndSet(0));
     }
 }

@@ -2,7 +2,6 @@ package kv.plugin.protocol.gateway.call;
 
 import com.google.protobuf.MessageLite;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -12,7 +11,6 @@ import kv.api.service.EncodedMessage;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.spi.http.HttpExchange;
-import kv.api.spi.memory.MemoryBudget;
 import kv.plugin.protocol.gateway.json.RequestReader;
 import kv.plugin.protocol.gateway.json.ResponseWriter;
 
@@ -27,23 +25,23 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
     /// a single pair can always be read.
     private static final int ALWAYS_BYTES = 2 << 20;
 
-    private final MemoryBudget memory;
-    private final AtomicLong counted = new AtomicLong();
+    private final ResponseBuffers buffers;
+    /// The JSON of a large response; null if there is none.
+    private volatile PiecewiseBody held;
     private volatile boolean left;
 
-    private UnaryCall(HttpExchange exchange, GrpcMethodMetrics counts, MemoryBudget memory) {
+    private UnaryCall(HttpExchange exchange, GrpcMethodMetrics counts, ResponseBuffers buffers) {
         super(exchange, counts);
-        this.memory = memory;
+        this.buffers = buffers;
     }
 
     /// Handles one request. Called on the connection's event loop.
     ///
-    /// @param memory the memory for all responses
     /// @throws KvException if the headers or the body are malformed
     public static <Q extends MessageLite, R extends MessageLite> void serve(
             HttpExchange exchange, Route.OfUnary<?, Q, R> route, GrpcMethodMetrics counts,
-            MemoryBudget memory) {
-        var call = new UnaryCall<R>(exchange, counts, memory);
+            ResponseBuffers buffers) {
+        var call = new UnaryCall<R>(exchange, counts, buffers);
         Q request = RequestReader.only(route.method().requests(), exchange.body());
         counts.onMessageReceived(request.getSerializedSize());
         call.ignoreMessages();
@@ -66,11 +64,14 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
             // No parts are read for a cancelled call, but its client may still wait for a response.
             return Optional.empty();
         }
-        return Optional.of(new PartedBody<>(this));
+        Optional<PiecewiseBody> room = buffers.tryCollect(sizeBytes, keyCount);
+        return Optional.of(room.isPresent()
+                ? new CollectedParts<>(this, hold(room.get())) : new PartedBody<>(this));
     }
 
     private void answer(long sizeBytes, Supplier<R> message) {
-        if (sizeBytes > ALWAYS_BYTES && responseCost() * sizeBytes > memory.limitBytes()) {
+        if (sizeBytes > ALWAYS_BYTES
+                && responseCost() * sizeBytes > buffers.memory().limitBytes()) {
             refuse(new KvException(StatusCode.RESOURCE_EXHAUSTED, "kvd: the request was processed,"
                     + " but its response needs too much memory as JSON; request fewer keys, or use"
                     + " gRPC"));
@@ -79,22 +80,19 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
             if (sizeBytes <= WHOLE_BYTES) {
                 Responses.answer(exchange, message.get());
             } else {
-                sendInPieces(ResponseWriter.message(message.get()));
+                PiecewiseBody body = hold(new PiecewiseBody(buffers, 0));
+                body.add(ResponseWriter.message(message.get()));
+                body.send(exchange);
             }
         }
     }
 
-    private void sendInPieces(byte[] json) {
-        memory.take(json.length);
-        counted.set(json.length);
+    private PiecewiseBody hold(PiecewiseBody body) {
+        held = body;
         if (left) {
-            release();
+            body.release();
         }
-        PiecewiseBody.send(exchange, json, this::release);
-    }
-
-    private void release() {
-        memory.release(counted.getAndSet(0));
+        return body;
     }
 
     @Override
@@ -115,6 +113,8 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
     void clientLeft() {
         left = true;
         cancel();
-        release();
+        if (held != null) {
+            held.release();
+        }
     }
 }
