@@ -12,7 +12,6 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -41,7 +40,6 @@ final class ResponseRelay extends SimpleChannelInboundHandler<HttpObject> {
     private final Call call;
     private final Runnable releaseConnection;
     private final Consumer<Throwable> onFailureBeforeResponse;
-    private final ByteArrayOutputStream bufferedBody = new ByteArrayOutputStream();
     private Channel channel;
     private HttpResponse responseHead;
     private HttpBody stream;
@@ -94,16 +92,14 @@ final class ResponseRelay extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    /// Begins to relay a response. One of known length is buffered and sent whole; others are
-    /// streamed, because watches may take hours. The response to HEAD is streamed too, because its
-    /// length is not that of its body.
+    /// Begins to relay a response, with its length if it has one.
     private void begin(HttpResponse response) {
         responseHead = response;
-        if (call.exchange().method().equals("HEAD") || !HttpUtil.isContentLengthSet(responseHead)) {
-            stream = call.exchange().stream(responseHead.status().code(), headers());
-            stream.onReady(() ->
-                    channel.eventLoop().execute(() -> channel.config().setAutoRead(true)));
-        }
+        int status = response.status().code();
+        stream = HttpUtil.isContentLengthSet(response)
+                ? call.exchange().stream(status, headers(), HttpUtil.getContentLength(response))
+                : call.exchange().stream(status, headers());
+        stream.onReady(() -> channel.eventLoop().execute(() -> channel.config().setAutoRead(true)));
     }
 
     private Map<String, String> headers() {
@@ -117,9 +113,7 @@ final class ResponseRelay extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void copy(byte[] piece) {
-        if (stream == null) {
-            bufferedBody.writeBytes(piece);
-        } else if (piece.length > 0) {
+        if (piece.length > 0) {
             stream.write(piece);
             channel.config().setAutoRead(stream.ready());
         }
@@ -134,12 +128,7 @@ final class ResponseRelay extends SimpleChannelInboundHandler<HttpObject> {
         } else {
             channel.close();
         }
-        if (stream == null) {
-            call.exchange().respond(
-                    responseHead.status().code(), headers(), bufferedBody.toByteArray());
-        } else {
-            stream.end();
-        }
+        stream.end();
     }
 
     private void fail(Throwable cause) {

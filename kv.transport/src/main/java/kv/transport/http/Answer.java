@@ -43,10 +43,11 @@ record Answer(HttpResponseStatus status, Map<String, String> headers, byte[] bod
     }
 
     /// Redirects to the clean form of a path, such as `/health` for `//health`.
-    static Answer redirect(String location, boolean withBody) {
+    static Answer redirect(String location, String method) {
+        boolean withBody = method.equals("GET");
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Location", location);
-        if (withBody) {
+        if (withBody || method.equals("HEAD")) {
             headers.put("Content-Type", "text/html; charset=utf-8");
         }
         String page = "<a href=\"" + escaped(location) + "\">Temporary Redirect</a>.\n\n";

@@ -39,6 +39,7 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
 
     /// Number of queued bytes of a streamed response above which its producer must pause.
     private static final int AHEAD_BYTES = 256 * 1024;
+    private static final long UNKNOWN_LENGTH = -1;
 
     private final HttpConnection connection;
     private final ChannelHandlerContext ctx;
@@ -186,15 +187,20 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
 
     @Override
     public HttpBody stream(int status, Map<String, String> headers) {
+        return stream(status, headers, UNKNOWN_LENGTH);
+    }
+
+    @Override
+    public HttpBody stream(int status, Map<String, String> headers, long lengthBytes) {
         claimAnswer();
-        onLoop(() -> beginStream(status, headers));
+        onLoop(() -> beginStream(status, headers, lengthBytes));
         return new Pieces();
     }
 
     @Override
     public Channel takeOver(int status, Map<String, String> headers) {
         claimAnswer();
-        beginStream(status, headers);
+        beginStream(status, headers, UNKNOWN_LENGTH);
         return ctx.channel();
     }
 
@@ -236,14 +242,18 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
         });
     }
 
-    private void beginStream(int status, Map<String, String> headers) {
+    private void beginStream(int status, Map<String, String> headers, long lengthBytes) {
         progress = Progress.STREAMING;
         connection.streaming();
         var response = new DefaultHttpResponse(
                 head.protocolVersion(), HttpResponseStatus.valueOf(status));
-        boolean chunked = head.protocolVersion().isKeepAliveDefault();
+        boolean sized = lengthBytes != UNKNOWN_LENGTH;
+        boolean chunked = !sized && head.protocolVersion().isKeepAliveDefault();
         HttpUtil.setTransferEncodingChunked(response, chunked);
-        streamKeepsAlive = fill(response, headers) && chunked;
+        streamKeepsAlive = fill(response, headers) && (sized || chunked);
+        if (sized) {
+            HttpUtil.setContentLength(response, lengthBytes);
+        }
         HttpUtil.setKeepAlive(response, streamKeepsAlive);
         ctx.writeAndFlush(response);
         // The body's memory is released, but the handler may still read it in this task.
@@ -275,8 +285,8 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
         onClose.clear();
     }
 
-    /// The body of a chunked response. Every step is queued on the event loop, so that the order is
-    /// kept even if the handler changes threads.
+    /// The body of a streamed response. Every step is queued on the event loop, so that the order
+    /// is kept even if the handler changes threads.
     private final class Pieces implements HttpBody {
 
         private final Readiness readiness = new Readiness(ctx.executor(), AHEAD_BYTES);

@@ -97,7 +97,7 @@ public final class HttpSite {
     private static Optional<Answer> redirect(HttpRequest request, Target target) {
         String clean = target.cleanPath();
         return clean.equals(target.rawPath()) ? Optional.empty() : Optional.of(Answer.redirect(
-                clean + target.rawQuery(), request.method().name().equals("GET")));
+                clean + target.rawQuery(), request.method().name()));
     }
 
     private static void dispatch(Carried exchange, Optional<HttpHandler> handler) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.ServerSocket;
@@ -155,8 +156,21 @@ class HttpForwarderTest {
         }
 
         @Override
-        public void respond(int status, Map<String, String> headers, byte[] body) {
-            received.add(status + " " + new String(body, StandardCharsets.UTF_8));
+        public HttpBody stream(int status, Map<String, String> headers, long lengthBytes) {
+            var body = new ByteArrayOutputStream();
+            return new HttpBody() {
+                @Override
+                public void write(byte[] piece) {
+                    body.writeBytes(piece);
+                }
+
+                @Override
+                public void end() {
+                    received.add(lengthBytes == body.size()
+                            ? status + " " + body.toString(StandardCharsets.UTF_8)
+                            : status + " of length " + lengthBytes);
+                }
+            };
         }
 
         @Override

@@ -206,6 +206,25 @@ class HttpProtocolTest {
         }
 
         @Test
+        void inPiecesMayHaveALength() throws IOException {
+            Consumer<HttpExchange> pieces = exchange -> {
+                var body = exchange.stream(200, Map.of(), 6);
+                body.write("one".getBytes(StandardCharsets.UTF_8));
+                body.write("two".getBytes(StandardCharsets.UTF_8));
+                body.end();
+            };
+            try (TestPort port = new TestPort().with("/s", pieces).open();
+                    RawClient client = port.client()) {
+                String first = client.say(get("/s")).hearUntil("two");
+                assertTrue(first.contains("content-length: 6\r\n"), first);
+                assertTrue(first.endsWith("\r\n\r\nonetwo"), first);
+                String head = client.say(request("HEAD /s", "Connection: close")).hearAll();
+                assertTrue(head.contains("content-length: 6\r\n"), head);
+                assertTrue(head.endsWith("\r\n\r\n"), head);
+            }
+        }
+
+        @Test
         void areGivenOnce() throws IOException {
             var second = new CompletableFuture<Throwable>();
             Consumer<HttpExchange> twice = exchange -> {

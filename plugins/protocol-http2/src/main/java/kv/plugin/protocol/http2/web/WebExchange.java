@@ -3,6 +3,7 @@ package kv.plugin.protocol.http2.web;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
 import java.util.LinkedHashMap;
@@ -109,7 +110,9 @@ final class WebExchange implements HttpSite.Carried {
 
     private void send(int status, Map<String, String> headers, byte[] body) {
         Map<String, String> fields = fields(headers);
-        fields.put("content-length", Integer.toString(body.length));
+        if (status != HttpResponseStatus.NO_CONTENT.code()) {
+            fields.put("content-length", Integer.toString(body.length));
+        }
         stream.respond(status, fields, withoutBody() ? new byte[0] : body);
     }
 
@@ -140,6 +143,13 @@ final class WebExchange implements HttpSite.Carried {
         // The body's memory is released, but the handler may still read it in this task.
         loop().execute(() -> asked = new Asked(path(), query(), new byte[0]));
         return new Body();
+    }
+
+    @Override
+    public HttpBody stream(int status, Map<String, String> headers, long lengthBytes) {
+        Map<String, String> sized = new LinkedHashMap<>(headers);
+        sized.put("content-length", Long.toString(lengthBytes));
+        return stream(status, sized);
     }
 
     @Override
