@@ -119,6 +119,3 @@ nodeSelector: {}
 tolerations: []
 # Empty: members prefer different nodes.
 affinity: {}
-
-# Do not set this. It tells these defaults from the older ones that --reuse-values keeps.
-valuesVersion: 2

@@ -94,14 +94,13 @@ class ChartIT {
     @Test
     void keepsWhatCannotChangeInTheReleasedStatefulSet() throws IOException {
         ManifestPart present = RenderedChart.render("image=kvd").statefulSet();
-        for (Path chart : RenderedChart.RELEASED_CHARTS) {
-            ManifestPart released = RenderedChart.render(chart, "image=kvd").statefulSet();
-            for (String part : List.of("selector", "serviceName", "podManagementPolicy")) {
-                assertEquals(released.at("spec." + part), present.at("spec." + part));
-            }
-            for (String part : List.of("metadata", "spec")) {
-                assertEquals(claim(released).at(part), claim(present).at(part));
-            }
+        ManifestPart released =
+                RenderedChart.render(RenderedChart.RELEASED, "image=kvd").statefulSet();
+        for (String part : List.of("selector", "serviceName", "podManagementPolicy")) {
+            assertEquals(released.at("spec." + part), present.at("spec." + part));
+        }
+        for (String part : List.of("metadata", "spec")) {
+            assertEquals(claim(released).at(part), claim(present).at(part));
         }
         assertEquals("v1", claim(present).text("apiVersion"));
         assertEquals("PersistentVolumeClaim", claim(present).text("kind"));
@@ -278,13 +277,21 @@ class ChartIT {
 
     /// `--reuse-values` replaces the chart's defaults with those of the installed chart.
     @Test
-    void rendersTheSamePodsWithTheValuesOfReleasedCharts(@TempDir Path copy) throws IOException {
+    void rendersTheSamePodsWithTheReleasedValues(@TempDir Path copy) throws IOException {
         ExternalCommand.of("cp", "-R", RenderedChart.CHART + "/.", copy).succeed();
-        ManifestPart present = RenderedChart.render("image=kvd").statefulSet();
-        for (Path chart : RenderedChart.RELEASED_CHARTS) {
-            ExternalCommand.of("cp", chart.resolve("values.yaml"), copy).succeed();
-            assertEquals(present, RenderedChart.render(copy, "image=kvd").statefulSet());
-        }
+        ExternalCommand.of("cp", RenderedChart.RELEASED.resolve("values.yaml"), copy).succeed();
+        assertEquals(RenderedChart.render("image=kvd").statefulSet(),
+                RenderedChart.render(copy, "image=kvd").statefulSet());
+    }
+
+    @Test
+    void refusesReusedValuesThatLackTheSecurityContexts(@TempDir Path copy) throws IOException {
+        ExternalCommand.of("cp", "-R", RenderedChart.CHART + "/.", copy).succeed();
+        Files.writeString(copy.resolve("values.yaml"), """
+                {members: 3, replicas: 0, clusterState: new, clusterDomain: local, memory: 2Gi,
+                 cpu: 1, storage: {size: 8Gi}, tls: {clientSecret: "", peerSecret: ""}}""");
+        String output = RenderedChart.helm("template", copy, "image=kvd").run().output();
+        assertTrue(output.contains("upgrade once with --reset-then-reuse-values"), output);
     }
 
     @Test

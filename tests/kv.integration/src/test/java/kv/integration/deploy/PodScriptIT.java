@@ -62,6 +62,16 @@ class PodScriptIT {
                 "--initial-advertise-peer-urls=" + OWN_URL);
     }
 
+    /// The ConfigMap of a chart up to kvd 0.5.0 lacks what the hook needs for its checks.
+    @Test
+    void refusesToUpgradeAClusterWhosePeerListenersAreUnknown() throws IOException {
+        CommandResult refusal = script().withEnv("CHART", "kvd").run("prepare", 1, 0, 0, 0, 0);
+
+        assertEquals(1, refusal.exitCode());
+        assertEquals("refused: upgrade this cluster to the chart of kvd 0.10.0 first",
+                refusal.output().strip());
+    }
+
     @Test
     @ExtendWith(IsolatedNetwork.class)
     void refusesTheClaimOfAnotherChartUnchanged(@TempDir Path directory) throws IOException {

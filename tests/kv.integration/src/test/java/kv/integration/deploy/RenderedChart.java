@@ -10,20 +10,8 @@ import kv.harness.ExternalCommand;
 record RenderedChart(List<ManifestPart> objects) {
 
     static final Path CHART = ContainerSpec.JLINK.resolve("deploy/chart");
-    /// The charts of 0.3, of 0.4.0, of 0.5.0, of 0.6.0, of 0.7.0, of 0.8.0 and of 0.9.0.
-    static final Path FIRST_CHART = released("d9b154be");
-    static final Path SECOND_CHART = released("8171441c");
-    static final Path THIRD_CHART = released("420b4f05");
-    static final Path FOURTH_CHART = released("a5dbaf4e");
-    static final Path FIFTH_CHART = released("72695def");
-    static final Path SIXTH_CHART = released("be833971");
-    static final Path NEWEST_CHART = released("1be23404");
-    static final List<Path> RELEASED_CHARTS = List.of(FIRST_CHART, SECOND_CHART, THIRD_CHART,
-            FOURTH_CHART, FIFTH_CHART, SIXTH_CHART, NEWEST_CHART);
-
-    private static Path released(String commit) {
-        return ContainerSpec.JLINK.resolveSibling("tests/golden/released/chart/" + commit);
-    }
+    /// The chart of the last release.
+    static final Path RELEASED = ContainerSpec.JLINK.resolveSibling("tests/golden/released/chart");
 
     /// @param values chart values, in the syntax of helm's `--set`
     static RenderedChart render(String values, String... flags) throws IOException {
@@ -39,7 +27,7 @@ record RenderedChart(List<ManifestPart> objects) {
         return helm(command, CHART, values).run();
     }
 
-    private static ExternalCommand helm(String command, Path chart, String values) {
+    static ExternalCommand helm(String command, Path chart, String values) {
         // Hide the user's kubeconfig, because helm might print warnings about that file.
         return ExternalCommand.of("helm").withEnv("KUBECONFIG", "/nonexistent").with(command, chart,
                 command.equals("lint") ? "--strict" : "--name-template=kvd", "--set", values);

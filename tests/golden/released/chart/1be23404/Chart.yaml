@@ -1,7 +1,0 @@
-apiVersion: v2
-name: kvd
-description: A cluster of kvd, a replicated key-value server that is compatible with etcd
-type: application
-version: 1.6.0
-appVersion: "0.9.0"
-kubeVersion: ">=1.25.0-0"
