@@ -14,7 +14,8 @@
 ///   that. It starts the module's only thread: the loop for calls that bring none.
 /// - [kv.api.spi.memory] has the budgets in which the member and its plugins count memory.
 /// - [kv.api.meter] counts calls, [kv.api.text] formats durations and sizes, and [kv.api.events]
-///   names the events of a cluster. Only kvd's own modules can use these three.
+///   names the events of a cluster. Only kvd's own modules can use these three, and
+///   `kv.api.method`.
 ///
 /// Not here: implementations of the services, sockets, and gRPC stubs, which would split this
 /// module's packages and tie every module to one gRPC library.
@@ -27,17 +28,12 @@ module kv.api {
     requires static org.apache.commons.io;
 
     exports kv.api;
-    exports kv.api.method;
     exports kv.api.pb.authpb;
     exports kv.api.pb.etcdserverpb;
     exports kv.api.pb.health;
-    exports kv.api.pb.membershippb;
     exports kv.api.pb.mvccpb;
-    exports kv.api.pb.raftpb;
-    exports kv.api.pb.snappb;
     exports kv.api.pb.v3electionpb;
     exports kv.api.pb.v3lockpb;
-    exports kv.api.pb.walpb;
     exports kv.api.service;
     exports kv.api.spi.audit;
     exports kv.api.spi.authentication;
@@ -54,6 +50,14 @@ module kv.api {
     exports kv.api.spi.transport;
     exports kv.api.events to kv.client, kv.member, kv.server;
     exports kv.api.meter to kv.plugin.protocol.gateway, kv.plugin.protocol.http2;
+    exports kv.api.method to kv.member, kv.server, kv.plugin.protocol.gateway,
+            kv.plugin.protocol.grpc, kv.plugin.protocol.http2;
+    // The messages of the log and of peers. Protobuf calls their methods by reflection.
+    exports kv.api.pb.membershippb to com.google.protobuf, kv.member;
+    exports kv.api.pb.raftpb to com.google.protobuf, kv.daemon, kv.member, kv.server, kv.store,
+            kv.transport;
+    exports kv.api.pb.snappb to com.google.protobuf, kv.daemon, kv.member;
+    exports kv.api.pb.walpb to com.google.protobuf, kv.store;
     exports kv.api.process to kv.admin, kv.client, kv.daemon, kv.member, kv.server, kv.shell,
             kv.store, kv.transport, kv.plugin.backup.file, kv.plugin.proxy.tcp,
             kv.plugin.storage.mapdb, kv.plugin.storage.rocksdb;

@@ -4,6 +4,6 @@
 /// Not here: clocks, threads, locks, files, sockets and random numbers; the caller provides them.
 /// So this module requires only `java.base`, and the simulation runs the same code as a server.
 module kv.raft {
-    exports kv.raft;
-    exports kv.raft.model;
+    exports kv.raft to kv.member;
+    exports kv.raft.model to kv.daemon, kv.member, kv.server;
 }

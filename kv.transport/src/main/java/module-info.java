@@ -6,8 +6,9 @@
 /// `kv.transport.peer` (the links between members and the peer port), `kv.transport.tls`
 /// (certificates and TLS).
 ///
-/// Only `kv.transport.netty` has Netty types in its public signatures. It is for protocol and
-/// transport plugins; the server only passes its [EventLoops][kv.transport.netty.EventLoops] on.
+/// Only `kv.transport.netty` is public API. It is for protocol and transport plugins, and has Netty
+/// types in its signatures; the server only passes its
+/// [EventLoops][kv.transport.netty.EventLoops] on.
 ///
 /// Not here: gRPC (a plugin), services, the store and consensus.
 module kv.transport {
@@ -27,15 +28,20 @@ module kv.transport {
     requires org.apache.commons.io; // for kv.api's TextFileReader
     requires org.bouncycastle.provider;
 
-    exports kv.transport;
-    exports kv.transport.forward to kv.daemon, kv.server;
-    exports kv.transport.http;
     exports kv.transport.netty;
-    exports kv.transport.peer;
-    exports kv.transport.peer.client;
-    exports kv.transport.peer.link;
-    exports kv.transport.tls;
-    exports kv.transport.tls.file;
+
+    // The HTTP/2 plugin needs kv.transport, and the memory transport a dialer, only in their tests.
+    exports kv.transport to kv.daemon, kv.server, kv.plugin.protocol.http2;
+    exports kv.transport.forward to kv.daemon, kv.server;
+    exports kv.transport.http to kv.daemon, kv.server, kv.plugin.protocol.http2;
+    exports kv.transport.peer to kv.daemon, kv.member, kv.server;
+    exports kv.transport.peer.client to kv.daemon, kv.member, kv.server, kv.plugin.auth.oidc,
+            kv.plugin.protocol.grpc, kv.plugin.transport.memory;
+    exports kv.transport.peer.link to kv.server;
+    exports kv.transport.tls to kv.daemon, kv.member, kv.server, kv.plugin.auth.oidc,
+            kv.plugin.protocol.grpc, kv.plugin.protocol.http2;
+    exports kv.transport.tls.file to kv.daemon, kv.junit, kv.member, kv.server,
+            kv.plugin.auth.oidc, kv.plugin.protocol.grpc;
 
     // TCP and Unix sockets: URLs with http, https, unix and unixs.
     provides kv.api.spi.transport.TransportProvider

@@ -80,11 +80,6 @@ final class AdminConsole implements ConsoleProvider.Console {
         });
         Javalin server = Javalin.create(config -> {
             configure(config, port);
-            // The first matching path counts, and the last one of the routes matches these too.
-            routes.alias(config, "/api/status", "status");
-            routes.alias(config, "/api/names", "keys/names");
-            routes.alias(config, "/api/value", "keys/value");
-            routes.alias(config, "/api/history", "keys/history");
             routes.register(config);
         }).start();
         overview.start();

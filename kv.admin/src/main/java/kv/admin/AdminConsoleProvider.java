@@ -1,8 +1,5 @@
 package kv.admin;
 
-import java.net.URI;
-import java.util.function.Supplier;
-import kv.api.spi.client.ClientSession;
 import kv.api.spi.console.ConsoleOptions;
 import kv.api.spi.console.ConsoleProvider;
 
@@ -17,17 +14,6 @@ public final class AdminConsoleProvider implements ConsoleProvider {
     @Override
     public String name() {
         return "admin";
-    }
-
-    @Override
-    public Console start(URI address, ClientSession session, Supplier<String> metrics) {
-        return start(address, session, metrics, false);
-    }
-
-    @Override
-    public Console start(
-            URI address, ClientSession session, Supplier<String> metrics, boolean showsKeys) {
-        return start(ConsoleOptions.local(address, session, metrics, showsKeys));
     }
 
     @Override

@@ -71,8 +71,8 @@ class AdminConsoleTest {
     }
 
     private static AdminConsole start(String url) {
-        return (AdminConsole) new AdminConsoleProvider().start(
-                URI.create(url), new FewServices(), () -> "process_resident_memory_bytes 42\n");
+        return (AdminConsole) new AdminConsoleProvider().start(ConsoleOptions.local(URI.create(url),
+                new FewServices(), () -> "process_resident_memory_bytes 42\n", false));
     }
 
     /// Sends these lines unchanged. An HTTP client would change some of them.
@@ -108,24 +108,24 @@ class AdminConsoleTest {
     @Test
     void showsKeysOnlyIfEverybodyMayReadThem() throws IOException {
         assertTrue(get("/keys").contains("Content-Type: text/html"));
-        for (String path : List.of("/api/names?prefix=", "/api/value?key=a",
-                "/api/history?key=a")) {
+        for (String path : List.of("/api/v1/keys/names?prefix=", "/api/v1/keys/value?key=a",
+                "/api/v1/keys/history?key=a")) {
             assertTrue(get(path).startsWith("HTTP/1.1 403 "), path);
         }
-        try (AdminConsole open = (AdminConsole) new AdminConsoleProvider().start(
-                URI.create("http://127.0.0.1:0"), new FewServices(), () -> "", true)) {
-            assertTrue(say(open, "GET /api/value?key=a HTTP/1.1", "Host: localhost")
+        try (AdminConsole open = AdminConsole.start(ConsoleOptions.local(
+                URI.create("http://127.0.0.1:0"), new FewServices(), () -> "", true))) {
+            assertTrue(say(open, "GET /api/v1/keys/value?key=a HTTP/1.1", "Host: localhost")
                     .contains("is not served"));
-            assertTrue(say(open, "GET /api/value HTTP/1.1", "Host: localhost")
+            assertTrue(say(open, "GET /api/v1/keys/value HTTP/1.1", "Host: localhost")
                     .startsWith("HTTP/1.1 400 "));
-            assertTrue(say(open, "GET /api/value?key=a HTTP/1.1", "Host: localhost",
+            assertTrue(say(open, "GET /api/v1/keys/value?key=a HTTP/1.1", "Host: localhost",
                     "Sec-Fetch-Site: cross-site").startsWith("HTTP/1.1 403 "));
         }
     }
 
     @Test
     void forbidsExternalResources() throws IOException {
-        for (String path : List.of("/", "/console.js", "/api/status", "/other")) {
+        for (String path : List.of("/", "/console.js", "/api/v1/status", "/other")) {
             String answer = get(path);
             assertTrue(answer.contains("Content-Security-Policy: default-src 'none'; "), path);
             assertTrue(answer.contains("X-Frame-Options: DENY"), path);
@@ -145,7 +145,7 @@ class AdminConsoleTest {
 
     @Test
     void rejectsOtherSitesAndMethods() throws IOException {
-        assertTrue(say("GET /api/status HTTP/1.1", "Host: localhost",
+        assertTrue(say("GET /api/v1/status HTTP/1.1", "Host: localhost",
                 "Sec-Fetch-Site: cross-site").startsWith("HTTP/1.1 403 "));
         for (String method : List.of("POST", "PUT", "DELETE", "OPTIONS", "HEAD")) {
             String answer = say(method + " / HTTP/1.1", "Host: localhost", "Content-Length: 0");
@@ -156,7 +156,7 @@ class AdminConsoleTest {
 
     @Test
     void reportsThatTheServerDoesNotRespond() throws IOException {
-        String answer = get("/api/status");
+        String answer = get("/api/v1/status");
         JsonObject document = new Gson().fromJson(
                 answer.substring(answer.indexOf("\r\n\r\n") + 4), JsonObject.class);
         assertEquals("down",
@@ -304,8 +304,7 @@ class AdminConsoleTest {
     }
 
     @Test
-    void ignoresUnknownParametersOnlyAtTheEarlierPaths() throws IOException {
-        assertTrue(get("/api/status?_=1&flag").startsWith("HTTP/1.1 200 "));
+    void refusesUnknownParameters() throws IOException {
         assertTrue(get("/api/v1/status?_=1").startsWith("HTTP/1.1 400 "));
     }
 

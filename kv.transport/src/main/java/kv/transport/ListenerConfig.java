@@ -17,13 +17,6 @@ public record ListenerConfig(
         String name, URI url, NettyTransport transport, ConnectionLimits limits,
         Optional<TlsPort> tls, boolean sharesPort) {
 
-    /// Creates the configuration of an address that only this process may listen on.
-    public ListenerConfig(
-            String name, URI url, NettyTransport transport, ConnectionLimits limits,
-            Optional<TlsPort> tls) {
-        this(name, url, transport, limits, tls, false);
-    }
-
     /// Creates the configuration of an address without TLS that only this process may listen on.
     public ListenerConfig(
             String name, URI url, NettyTransport transport, ConnectionLimits limits) {

@@ -106,7 +106,7 @@ public final class TestPort implements AutoCloseable {
     public TestPort open() throws IOException {
         protocol = new HttpProtocol(http, handlers, metrics);
         listener = Listener.bind(
-                new ListenerConfig(name, url, new TcpTransport(), limits, tls),
+                new ListenerConfig(name, url, new TcpTransport(), limits, tls, false),
                 loops, metrics);
         List<NettyProtocol> protocols = preface
                 ? List.of(protocol, new PrefaceProtocol()) : List.of(protocol);

@@ -2,11 +2,9 @@ package kv.admin.bulk;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import kv.admin.bulk.OutcomeGroups.OutcomeGroup;
-import kv.admin.frame.Blob;
 import kv.admin.frame.Call;
 import kv.admin.frame.Masks;
 import kv.admin.frame.Parameter.Type;
@@ -19,7 +17,6 @@ import kv.client.copy.KeyWrite;
 import kv.client.copy.Outcome;
 import kv.client.copy.Outcomes;
 import kv.client.keys.KeyOutcomeCounts;
-import kv.client.keys.KeyPrefix;
 import kv.client.keys.KeySpace;
 import kv.client.undo.Journal;
 
@@ -35,12 +32,8 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
     private final Journals journals;
     private final Journal journal;
     private final OutcomeGroups<Outcome> groups = new OutcomeGroups<>();
-    /// Null until a key has an outcome.
-    private ByteString commonPrefix;
     private long firstReadRevision;
-    private long firstWriteRevision;
-    private long lastWriteRevision;
-    private long writeCount;
+    private boolean hasWritten;
     private long plannedJournalBytes;
 
     /// What was done, or would be done.
@@ -51,10 +44,10 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
     /// @param kept the number of keys that had another value, and still have it
     /// @param groups with the outcomes `created`, `replaced`, `same`, `kept` and `expired`
     /// @param revision the revision at the start, for the parameter `replaceUpTo`
-    /// @param undo missing if nothing was written
+    /// @param wrote whether the change has written anything
     /// @param tooLargeToUndo whether the change has too many keys for `keys/undo`
     record Copied(long created, long replaced, long same, long kept, List<OutcomeGroup> groups,
-            long revision, Optional<Undo> undo, boolean tooLargeToUndo) {
+            long revision, boolean wrote, boolean tooLargeToUndo) {
     }
 
     BulkWrite(Visit visit, Masks masks, Journals journals, Journal journal) {
@@ -85,23 +78,17 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
             work.accept(new ObservedKeys(KeySpace.of(visit.cluster()), this),
                     new CopyOptions(replaceUpTo, isPreview(), MAX_TXN_OPERATIONS));
         } catch (KvException refusal) {
-            throw writeCount == 0 ? refusal : new UnfinishedChange(refusal, verb, counts, next);
+            throw !hasWritten ? refusal : new UnfinishedChange(refusal, verb, counts, next);
         } catch (Refusal refusal) {
-            throw writeCount == 0 ? refusal : new Refusal(refusal.status(),
+            throw !hasWritten ? refusal : new Refusal(refusal.status(),
                     refusal.getMessage() + " " + UnfinishedChange.progress(verb, counts));
         } finally {
             journals.remember(visit, journal);
         }
         return new Copied(counts.count(Outcome.CREATED), counts.count(Outcome.REPLACED),
                 counts.count(Outcome.SAME), counts.count(Outcome.KEPT), groups.list(),
-                firstReadRevision, writeCount == 0 ? Optional.empty() : Optional.of(undo()),
+                firstReadRevision, hasWritten,
                 isPreview() ? plannedJournalBytes > Journal.MAX_BYTES : !journal.isComplete());
-    }
-
-    private Undo undo() {
-        long from = firstWriteRevision - 1;
-        return new Undo(Blob.of(commonPrefix), from, lastWriteRevision,
-                lastWriteRevision - from > writeCount);
     }
 
     private boolean isPreview() {
@@ -114,7 +101,6 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
         Outcome shown = outcome == Outcome.SAME && isPreview() && masks.hide(key)
                 ? Outcome.REPLACED : outcome;
         groups.add(shown, key);
-        commonPrefix = commonPrefix == null ? key : KeyPrefix.common(commonPrefix, key);
         plannedJournalBytes += Journal.bytesFor(key);
     }
 
@@ -128,10 +114,6 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
         if (firstReadRevision == 0) {
             firstReadRevision = revision;
         }
-        if (wrote) {
-            firstWriteRevision = writeCount == 0 ? revision : firstWriteRevision;
-            lastWriteRevision = revision;
-            writeCount++;
-        }
+        hasWritten |= wrote;
     }
 }

@@ -2,7 +2,6 @@ package kv.admin.bulk;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import kv.admin.frame.Blob;
 import kv.admin.frame.Call;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Parameter.Type;
@@ -22,7 +21,7 @@ import kv.client.undo.Journal;
 public final class DeleteSelectionCall {
 
     /// @param deleted the number of deleted keys
-    record DeletedSelection(long deleted, Undo undo) {
+    record DeletedSelection(long deleted) {
     }
 
     private DeleteSelectionCall() {
@@ -56,13 +55,8 @@ public final class DeleteSelectionCall {
     private static DeletedSelection delete(Visit visit, Journals journals) {
         Selection selection = Selection.of(visit.values());
         TxnResponse response = deleteUnchanged(visit, selection.ranges(), journals);
-        long revision = response.getHeader().getRevision();
-        long deleted = response.getResponsesList().stream()
-                .mapToLong(part -> part.getResponseDeleteRange().getDeleted()).sum();
-        // Without a deletion, the revision belongs to somebody else's change.
-        long before = deleted == 0 ? revision : revision - 1;
-        return new DeletedSelection(
-                deleted, new Undo(Blob.of(selection.prefix()), before, revision, false));
+        return new DeletedSelection(response.getResponsesList().stream()
+                .mapToLong(part -> part.getResponseDeleteRange().getDeleted()).sum());
     }
 
     /// Deletes ranges of keys.

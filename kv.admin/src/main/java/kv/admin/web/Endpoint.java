@@ -6,14 +6,9 @@ import io.javalin.http.HttpResponseException;
 import java.io.IOException;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.UnsupportedCharsetException;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import kv.admin.frame.Download;
 import kv.admin.frame.Live;
-import kv.admin.frame.Parameter;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Signature;
 import kv.admin.frame.Values;
@@ -30,20 +25,9 @@ record Endpoint(Signature signature, EventStreams streams,
 
     @Override
     public void handle(Context context) throws Exception {
-        handle(context, () -> values(context));
-    }
-
-    /// Responds to a GET, and ignores parameters that the call does not declare.
-    void handleLeniently(Context context) throws Exception {
-        Map<String, List<String>> query = new HashMap<>(context.queryParamMap());
-        query.keySet().retainAll(signature.parameters().stream().map(Parameter::name).toList());
-        handle(context, () -> Values.ofQuery(signature.parameters(), query));
-    }
-
-    private void handle(Context context, Supplier<Values> values) throws Exception {
         context.header("Cache-Control", "no-store");
         try {
-            send(context, respond.apply(context, values.get()));
+            send(context, respond.apply(context, values(context)));
         } catch (Refusal refusal) {
             Answers.refuse(context, refusal);
         } catch (KvException refusal) {

@@ -77,14 +77,6 @@ public final class Routes implements AutoCloseable {
         return endpoints.stream().map(Endpoint::signature).toList();
     }
 
-    /// Serves a call at another path too, where earlier versions have it. As in those versions,
-    /// unknown parameters are ignored there.
-    public void alias(JavalinConfig config, String path, String call) {
-        Endpoint endpoint = endpoints.stream()
-                .filter(one -> one.signature().path().equals(call)).findFirst().orElseThrow();
-        config.routes.get(path, endpoint::handleLeniently);
-    }
-
     private static void notFound(Context context) {
         if (!String.valueOf(context.res().getContentType()).startsWith("application/json")) {
             context.contentType("text/plain; charset=utf-8").result("404 page not found\n");

@@ -27,7 +27,7 @@ async function toNewName(verb, name, single) {
     { accept: "Preview", ready: () => to.value !== "" && to.value !== name.text })) return;
   const result = await previewAndRun(verb, shown(name) + " to " + to.value,
     { ...parameter("prefix", name), to: to.value, single, separator: separator() });
-  if (single && result?.undo) announce(result.groups[0].first[0]);
+  if (single && result?.wrote) announce(result.groups[0].first[0]);
 }
 
 export async function importFile() {

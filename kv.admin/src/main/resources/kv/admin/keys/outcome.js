@@ -8,7 +8,7 @@ import { shown } from "../frame/key.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 /** @typedef {{outcome: string, keys: number, first: Blob[]}} Group */
-/** @typedef {{replaced: number, kept: number, groups: Group[], revision: number, undo?: object, tooLargeToUndo: boolean, warnings?: string[]}} Result */
+/** @typedef {{replaced: number, kept: number, groups: Group[], revision: number, wrote: boolean, tooLargeToUndo: boolean, warnings?: string[]}} Result */
 
 /** @type {Record<string, string>} */
 const PLANNED = { created: "New", replaced: "Existing, and may be overwritten", same: "Already there", expired: "Left out, because the lease has ended" };
@@ -65,7 +65,7 @@ export function showResult(title, result, isRename, undo) {
   showNotice(element("strong", {}, markBlanks(title + (kept > 0 ? ": done, except for " + count(kept, "key") + "." : ": done."))),
     ...groups.map(group => listOf(group, isRename ? MOVED : DONE, group.outcome === "kept")),
     ...isRename && kept > 0 ? [element("p", {}, "Where a key was not overwritten, its source keeps the old name.")] : [],
-    ...result.tooLargeToUndo ? [noUndo()] : result.undo ? [undo] : earlierOffer());
+    ...result.tooLargeToUndo ? [noUndo()] : result.wrote ? [undo] : earlierOffer());
 }
 
 /** The undo of the last change stays after an action that has written nothing. */

@@ -5,8 +5,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import kv.api.KvException;
 
-/// Checks each call before its service is called. Every protocol uses it through
-/// [kv.api.method.Route], and the services that a plugin gets are behind it. Any thread.
+/// Checks each call before its service is called. kvd's own protocols use it through
+/// `kv.api.method.Route`, and the services that a plugin gets are behind it. Any thread.
 public interface CallGate {
 
     /// Accepts every call.

@@ -57,12 +57,12 @@ class PortCertificatesTest {
                 .getFirst().path();
     }
 
-    /// Returns why a port with `--auto-tls` refuses a client that has the port's own certificate.
+    /// Returns why a port with `--auto-tls` would not trust its own certificate.
     private static Optional<String> refusalOfOwnCertificate(Path own, Path authorities) {
         TlsPort port = PortCertificates.of(URI.create("https://127.0.0.1:0"), new ProgramPort.Tls(
                 Optional.empty(), Optional.empty(), Optional.of(authorities), Optional.empty(),
                 Optional.of(own), 1, List.of(), "", "")).orElseThrow();
         assertTrue(port.asksClients());
-        return port.context().refusalByEqual();
+        return port.context().refusalBy(port.context());
     }
 }

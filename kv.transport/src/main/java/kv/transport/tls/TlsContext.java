@@ -19,7 +19,6 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import kv.net.RefusalLog;
-import kv.transport.tls.chain.CertificatePurpose;
 import kv.transport.tls.file.BadTlsFile;
 
 /// Creates the TLS handler of each new connection from the current content of the files. A replaced
@@ -216,21 +215,6 @@ public final class TlsContext {
         return () -> current() != first || expiry().filter(clock.instant()::isAfter).isPresent();
     }
 
-    /// Returns a test of whether the present files distrust the server of a connection that has
-    /// just been opened. A certificate that has only expired since then is not distrusted.
-    ///
-    /// @deprecated kvd keeps such a connection until a successor works; see [#closeWhenRevoked]
-    @Deprecated
-    public BooleanSupplier distrusted(Channel connection) {
-        X509Certificate[] chain = TlsConnections.chain(connection);
-        Instant opened = clock.instant();
-        return () -> {
-            current();
-            return !settings.trustsAnybody()
-                    && !trustsServer(chain, opened) && !trustsServer(chain, clock.instant());
-        };
-    }
-
     /// Closes a connection within a second after the revocation list has come to name a certificate
     /// of its other side. Call it after the handshake.
     ///
@@ -238,19 +222,6 @@ public final class TlsContext {
     public CompletableFuture<Channel> closeWhenRevoked(Channel connection) {
         return revocations.map(watch -> watch.add(connection))
                 .orElseGet(() -> CompletableFuture.completedFuture(connection));
-    }
-
-    private boolean trustsServer(X509Certificate[] chain, Instant time) {
-        if (chain.length == 0) {
-            return false;
-        }
-        try {
-            new CheckedTrust(settings, content(), InstantSource.fixed(time))
-                    .checkServerTrusted(TlsConnections.parsed(chain), "UNKNOWN");
-            return true;
-        } catch (CertificateException e) {
-            return false;
-        }
     }
 
     /// The common name of the certificate in use; empty if there is none.
@@ -273,33 +244,21 @@ public final class TlsContext {
         return RenewedContext.of(this::current);
     }
 
-    /// Checks this side's certificate against its own trust settings.
-    ///
-    /// @return the reason if a peer with the same settings would reject the certificate; empty if
-    ///     it would accept it
-    public Optional<String> refusalByEqual() {
-        return refusalBy(this, CertificatePurpose.CLIENT);
-    }
-
     /// Checks this side's certificate as the other side of a connection would, except for the host.
     ///
     /// @param other a server if this is a client, and the reverse
     /// @return the reason if it would reject the certificate; empty if it would accept it
     public Optional<String> refusalBy(TlsContext other) {
-        return refusalBy(other, server ? CertificatePurpose.SERVER : CertificatePurpose.CLIENT);
-    }
-
-    private Optional<String> refusalBy(TlsContext other, CertificatePurpose purpose) {
         X509Certificate[] chain = content().chain().toArray(X509Certificate[]::new);
         if (chain.length == 0 || other.settings.trustsAnybody()) {
             return Optional.empty();
         }
         try {
             var judge = new CheckedTrust(other.settings, other.content(), clock);
-            if (purpose == CertificatePurpose.CLIENT) {
-                judge.checkClientTrusted(chain, "UNKNOWN");
-            } else {
+            if (server) {
                 judge.checkServerTrusted(chain, "UNKNOWN");
+            } else {
+                judge.checkClientTrusted(chain, "UNKNOWN");
             }
             return Optional.empty();
         } catch (CertificateException e) {

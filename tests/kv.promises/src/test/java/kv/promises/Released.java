@@ -27,14 +27,14 @@ final class Released {
     /// Size of a log segment. Recorded segments lack the zeros at their end, which are added again.
     private static final long SEGMENT_BYTES = 64_000_000;
 
-    private static final boolean RECORDING = Boolean.getBoolean("kvd.record");
+    static final boolean RECORDING = Boolean.getBoolean("kvd.record");
     private static final Path FOLDER =
             Path.of(System.getProperty("kvd.root"), "tests", "golden", "released");
 
     private Released() {
     }
 
-    /// A recorded file or folder, such as `api/kv.raft.jar`.
+    /// A recorded file or folder, such as `api.jar`.
     static Path file(String name) {
         return FOLDER.resolve(name);
     }

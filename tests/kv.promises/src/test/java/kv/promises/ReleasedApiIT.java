@@ -13,79 +13,56 @@ import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
 import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiMethod;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// Programs that were compiled against a released version must still link with this one.
+/// Programs that were compiled against the last release must still link with this one, if they use
+/// only the [DocumentedApi]. `-Dkvd.record=true` replaces the record with the API of this build.
 @Timeout(180)
 class ReleasedApiIT {
 
     /// The package of the interfaces that protoc generates. New fields add methods to them, which
     /// breaks no plugin, because only generated classes implement them.
     private static final String GENERATED = "kv.api.pb.";
-    /// Exported only for kv.junit, and no promise.
-    private static final String NEVER_RECORDED = "kv.bundle.loader.";
+    /// Exported to all only because kv.junit may be on the class path.
+    private static final String BUNDLE_LOADER = "kv.bundle.loader";
+    private static final Path RECORD = Released.file("api.jar");
 
     private static final Set<JApiCompatibilityChangeType> NEW_DUTIES = Set.of(
             JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE,
             JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_TO_CLASS,
             JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_SUPERCLASS);
 
-    static List<String> modules() {
-        return Released.names("api", ".jar");
-    }
-
-    private static Path released(String module) {
-        return Released.file("api/" + module + ".jar");
-    }
-
-    @ParameterizedTest
-    @MethodSource("modules")
-    void exportedPackagesStayExported(String module) {
-        Set<String> missing = ApiJar.exports(released(module));
-        missing.removeAll(ApiJar.exports(Released.onClassPath(module)));
-        assertEquals(Set.of(), missing);
-    }
-
-    @ParameterizedTest
-    @MethodSource("modules")
-    void exportedTypesStillOfferAllThatTheyDid(String module) {
-        assertEquals(List.of(), compare(module).stream().flatMap(ReleasedApiIT::breaks).toList());
-    }
-
-    /// A release makes each of these types a promise, so somebody must have looked at them.
     @Test
-    void newPublicTypesAreListed() throws IOException {
-        List<String> found = modules().stream().flatMap(ReleasedApiIT::newTypes).sorted().toList();
-        assertEquals(String.join("\n", Released.lines("api/new-types.txt")),
-                String.join("\n", found), "list a type that programs or plugins need in"
-                        + " new-types.txt; move any other to a package with a qualified export");
+    void documentedTypesStillOfferAllThatTheyDid() throws Exception {
+        if (Released.RECORDING) {
+            ApiJar.write(DocumentedApi.types(), RECORD);
+        }
+        assertEquals(List.of(), compare().stream().filter(type -> type.getOldClass().isPresent())
+                .flatMap(ReleasedApiIT::breaks).toList());
     }
 
-    private static Stream<String> newTypes(String module) {
-        Set<String> exported = ApiJar.exports(Released.onClassPath(module));
-        return compare(module).stream()
-                .filter(type -> type.getOldClass().isEmpty())
-                .filter(type -> type.getNewClass()
-                        .filter(added -> exported.contains(added.getPackageName())).isPresent())
-                .map(JApiClass::getFullyQualifiedName)
-                .filter(name -> !name.startsWith(GENERATED) && !name.startsWith(NEVER_RECORDED));
+    @Test
+    void exactlyThePackagesOfDocumentedTypesAreExported() throws Exception {
+        Set<String> needed = new TreeSet<>(Set.of(BUNDLE_LOADER));
+        DocumentedApi.types().forEach(type -> needed.add(type.getPackageName()));
+        assertEquals(needed, DocumentedApi.exportedPackages(),
+                "a package that only kvd uses needs a qualified export");
     }
 
-    private static List<JApiClass> compare(String module) {
+    private static List<JApiClass> compare() {
         Options options = Options.newDefault();
         options.setIgnoreMissingClasses(true);
         options.setAccessModifier(AccessModifier.PROTECTED);
-        return new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
-                .compare(new JApiCmpArchive(released(module).toFile(), "released"),
-                        new JApiCmpArchive(Released.onClassPath(module).toFile(), "built"));
+        return new JarArchiveComparator(JarArchiveComparatorOptions.of(options)).compare(
+                List.of(new JApiCmpArchive(RECORD.toFile(), "released")),
+                DocumentedApi.JARS.stream()
+                        .map(jar -> new JApiCmpArchive(jar.toFile(), "built")).toList());
     }
 
     /// Returns a line `type member CHANGE` for each change of the type that breaks compiled

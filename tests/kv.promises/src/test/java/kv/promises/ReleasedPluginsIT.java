@@ -10,47 +10,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import kv.harness.LinkedImage;
 import kv.harness.ProcessMember;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/// Plugins that were compiled against a released version must work with this one.
+/// The example plugins of the last release, built as its manual says, must serve unchanged.
 @Timeout(180)
 class ReleasedPluginsIT {
 
     @TempDir
     private Path folder;
 
-    @Test
-    void anOldStoragePluginServes() throws IOException {
-        try (ProcessMember server = ProcessMember.kvd(folder.resolve("data"))
-                .with("--plugin-dir=" + install("a178949"), "--storage-engine=filetree")) {
-            server.start().rpc().put("key", "value");
-            server.stop();
-
-            assertEquals("value", server.start().rpc().get("key"));
-        }
-    }
-
-    @Test
-    void theNewestExamplesServe() throws Exception {
-        assertExamplesServe("a5dbaf4e");
-    }
-
-    @Tag("long")
-    @ParameterizedTest
-    @ValueSource(strings = {"d9b154be", "8171441c", "420b4f05"})
-    void olderExamplesServe(String release) throws Exception {
-        assertExamplesServe(release);
-    }
-
     /// A key arrives through the transport `registry`, outlasts a restart in the engine `journal`,
     /// and is read with the protocol `lines`.
-    private void assertExamplesServe(String release) throws Exception {
-        Path plugins = install(release);
+    @Test
+    void theExamplesServe() throws Exception {
+        Path plugins = install();
         Files.copy(Released.onClassPath("pcollections"), plugins.resolve("journal/library.jar"));
         String ports = "registry.folder=" + folder.resolve("ports");
         try (ProcessMember server = ProcessMember.kvd(folder.resolve("data"))) {
@@ -70,11 +45,11 @@ class ReleasedPluginsIT {
         }
     }
 
-    /// Copies each plugin of a release into its own subfolder, and returns their parent folder.
-    private Path install(String release) throws IOException {
+    /// Copies each plugin into its own subfolder, and returns their parent folder.
+    private Path install() throws IOException {
         Path plugins = folder.resolve("plugins");
-        for (String name : Released.names("plugin/" + release, ".jar")) {
-            Files.copy(Released.file("plugin/" + release + "/" + name + ".jar"),
+        for (String name : Released.names("plugin", ".jar")) {
+            Files.copy(Released.file("plugin/" + name + ".jar"),
                     Files.createDirectories(plugins.resolve(name)).resolve(name + ".jar"));
         }
         return plugins;

@@ -2,9 +2,6 @@ package kv.api.spi.http;
 
 import java.util.Optional;
 import java.util.Set;
-import kv.api.service.Services;
-import kv.api.spi.memory.ClientMemory;
-import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.plugin.PluginContext;
 import kv.api.spi.plugin.PluginProvider;
 
@@ -33,25 +30,6 @@ public interface HttpHandlerProvider extends PluginProvider {
     }
 
     /// Creates the handler, once for all its ports. If it is [AutoCloseable], it is closed before
-    /// the member stops. Every new plugin overrides this method.
-    default HttpHandler create(PluginContext context) {
-        return create(context.services(), context.metrics(), context.memory());
-    }
-
-    /// Creates the handler of a plugin that does not override a method with more to offer.
-    ///
-    /// @deprecated override [#create(PluginContext)]
-    @Deprecated
-    default HttpHandler create(Services services, MetricRegistry metrics) {
-        throw new UnsupportedOperationException(
-                getClass().getName() + " must override create(PluginContext)");
-    }
-
-    /// Creates the handler of a plugin that does not override [#create(PluginContext)].
-    ///
-    /// @deprecated override [#create(PluginContext)]
-    @Deprecated
-    default HttpHandler create(Services services, MetricRegistry metrics, ClientMemory memory) {
-        return create(services, metrics);
-    }
+    /// the member stops.
+    HttpHandler create(PluginContext context);
 }

@@ -17,7 +17,6 @@ import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.PeerLinks;
 import kv.transport.peer.SnapshotSource;
 import kv.transport.peer.TermProposalResult;
-import kv.transport.peer.client.Dialer;
 import kv.transport.peer.client.PeerClient;
 
 /// The links to all peers, over HTTP/1.1 on the process's event loops.
@@ -38,27 +37,14 @@ public final class NettyPeerLinks implements PeerLinks {
     private final SnapshotCounts.Directions strangerSnapshots;
     private final Set<Long> sendingTo = ConcurrentHashMap.newKeySet();
     private final ConcurrentHashMap<Long, RemotePeer> peers = new ConcurrentHashMap<>();
-    private boolean closesClient;
     private boolean closed;
-
-    /// Creates links on which reading pauses at 32 MB.
-    public NettyPeerLinks(PeerIdentity self, EventLoops loops, Dialer dialer, PeerEvents events,
-            MetricRegistry metrics) {
-        this(self, loops, dialer, events, metrics, 32L << 20);
-    }
-
-    /// @param self identifies this member to its peers
-    /// @param dialer opens the connections
-    /// @param events receives messages and failures
-    /// @param linkBytes size of the messages from one stream at which reading pauses
-    public NettyPeerLinks(PeerIdentity self, EventLoops loops, Dialer dialer, PeerEvents events,
-            MetricRegistry metrics, long linkBytes) {
-        this(self, loops, new PeerClient(dialer), events, metrics, linkBytes);
-        closesClient = true;
-    }
 
     /// Creates links that share a client, which stays open when they are closed. Their probes keep
     /// one of its connections to each member open, also for the client's other users.
+    ///
+    /// @param self identifies this member to its peers
+    /// @param events receives messages and failures
+    /// @param linkBytes size of the messages from one stream at which reading pauses
     public NettyPeerLinks(PeerIdentity self, EventLoops loops, PeerClient client, PeerEvents events,
             MetricRegistry metrics, long linkBytes) {
         this.self = self;
@@ -220,8 +206,5 @@ public final class NettyPeerLinks implements PeerLinks {
         closed = true;
         peers.values().forEach(RemotePeer::stop);
         peers.clear();
-        if (closesClient) {
-            shared.client().close();
-        }
     }
 }

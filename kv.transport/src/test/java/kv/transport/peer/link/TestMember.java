@@ -32,6 +32,7 @@ import kv.transport.peer.PeerIdentity;
 import kv.transport.peer.ProbingHandler;
 import kv.transport.peer.SnapshotSink;
 import kv.transport.peer.client.Dialer;
+import kv.transport.peer.client.PeerClient;
 
 /// A member with links and a peer port but without Raft. It records the messages that it receives.
 final class TestMember implements PeerEvents, AutoCloseable {
@@ -52,7 +53,7 @@ final class TestMember implements PeerEvents, AutoCloseable {
     private final Port port;
     private final NettyPeerLinks links;
 
-    private record Port(Listener listener, HttpProtocol http) {
+    private record Port(Listener listener, HttpProtocol http, PeerClient client) {
     }
 
     /// What the member takes, and has got, as a snapshot.
@@ -76,13 +77,14 @@ final class TestMember implements PeerEvents, AutoCloseable {
                 UnixTransport.names(url) ? new UnixTransport() : new TcpTransport(),
                 ConnectionLimits.standard()), TestPort.LOOPS, metrics);
         var self = new PeerIdentity(cluster, id, "3.7.1", List.of(listener.url().toString()));
-        links = new NettyPeerLinks(self, TestPort.LOOPS, dialer, this, metrics, 16 << 20);
+        var client = new PeerClient(dialer);
+        links = new NettyPeerLinks(self, TestPort.LOOPS, client, this, metrics, 16 << 20);
         List<HttpHandler> handlers = new ArrayList<>(links.handlers());
         handlers.add(new ProbingHandler(InstantSource.system()));
         var http = new HttpProtocol(HttpConfig.standard(AccessControl.none())
                 .withTimeouts(60_000, 60_000, 100), handlers, metrics);
         listener.serve(List.of(http));
-        port = new Port(listener, http);
+        port = new Port(listener, http, client);
     }
 
     URI url() {
@@ -206,6 +208,7 @@ final class TestMember implements PeerEvents, AutoCloseable {
     @Override
     public void close() {
         links.close();
+        port.client().close();
         port.listener().stopAccepting();
         port.http().close();
         port.listener().close();

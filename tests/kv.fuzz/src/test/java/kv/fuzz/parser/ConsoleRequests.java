@@ -33,7 +33,7 @@ final class ConsoleRequests {
     private static final List<String> PAGES = List.of(
             "GET /keys\nCookie: a=b\nAccept-Encoding: gzip\nIf-None-Match: \"1\"",
             "GET /frame/api.js\nSec-Fetch-Site: same-origin",
-            "GET /api/value?key=%2Fa&other=1\nOrigin: http://localhost");
+            "GET /api/v1/keys/value?key=%2Fa\nOrigin: http://localhost");
 
     private ConsoleRequests() {
     }

@@ -12,6 +12,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.stream.Collectors;
 import kv.admin.AdminConsoleProvider;
+import kv.api.spi.console.ConsoleOptions;
 import kv.api.spi.console.ConsoleProvider;
 import kv.fuzz.rig.Bytes;
 import kv.fuzz.rig.FixedCluster;
@@ -28,8 +29,8 @@ public final class ConsoleTarget implements Target {
     /// The statuses for a request that the console cannot read.
     private static final List<Integer> UNREADABLE = List.of(400, 405, 415, 421, 428);
 
-    private final ConsoleProvider.Console console = new AdminConsoleProvider()
-            .start(URI.create("http://127.0.0.1:0"), new FixedCluster(), () -> "", true);
+    private final ConsoleProvider.Console console = new AdminConsoleProvider().start(ConsoleOptions
+            .local(URI.create("http://127.0.0.1:0"), new FixedCluster(), () -> "", true));
 
     private record Response(List<String> head, String body) {
         int status() {

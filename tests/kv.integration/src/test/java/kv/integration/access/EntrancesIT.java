@@ -71,7 +71,11 @@ class EntrancesIT {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         Path key = Files.writeString(folder.resolve("key"), AccessTable.JWT_SECRET);
-        server = ProcessMember.kvd(folder.resolve("data")).start("--storage-engine=heap",
+        server = ProcessMember.kvd(folder.resolve("data"));
+        // The plugin finds the services' methods in kvd's own table.
+        server.launchedBy(kvd ->
+                kvd.withJvmOptions("--add-exports=kv.api/kv.api.method=ALL-UNNAMED"));
+        server.start("--storage-engine=heap",
                 "--enable-v2", "--listen-admin-urls=http://127.0.0.1:0", "--bcrypt-cost=4",
                 "--plugin-dir=" + PluginJar.createIn(folder.resolve("plugins"),
                         HttpHandlerProvider.class, ServiceCallPlugin.class),

@@ -97,7 +97,7 @@ class BulkCallsIT {
         api.change("keys/import", upload(file, ",'preview':true"));
         assertResponse(200, "'total':0", api.get("leases"));
         api.change("keys/import", upload(file, ""));
-        assertResponse(200, "'from':3,'to':4,'othersWrote':false",
+        assertResponse(200, "'wrote':true",
                 api.post("keys/rename", "{'prefix64':'/w==','to64':'/g=='}"));
         assertResponse(200, """
                 {'key':'/a/1','value':'x'}

@@ -145,7 +145,7 @@ class ConsoleGuardsIT {
         Await.until("the member is healthy", () -> root.get("status").body().contains("Healthy"));
         Await.until("its metrics are read",
                 () -> root.get("members").body().contains("certificateExpiry"));
-        JsonObject member = ConsoleClient.json(root.get("/api/status"))
+        JsonObject member = ConsoleClient.json(root.get("status"))
                 .getAsJsonArray("members").get(0).getAsJsonObject();
         assertTrue(member.has("dbBytes") && !member.has("silence"), member.toString());
         assertContains("root may read and change", root.get("access/test?user=root&key=a").body());
@@ -247,9 +247,9 @@ class ConsoleGuardsIT {
     }
 
     @Test
-    void theEarlierPathOfTheHistoryListsDeletions() {
+    void theHistoryListsDeletions() {
         root.change("keys/delete", "{'key':'gone','modified':" + root.put("gone", "") + "}");
-        assertContains("\"deleted\":true", root.get("/api/history?key=gone&unknown=1").body());
+        assertContains("\"deleted\":true", root.get("keys/history?key=gone").body());
     }
 
     @Test

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MavenZipIT {
 
     private static final List<String> APIS = List.of(
-            "kv.api", "kv.bundle", "kv.junit", "kv.raft", "kv.server", "kv.tck", "kv.transport");
+            "kv.api", "kv.bundle", "kv.junit", "kv.server", "kv.tck", "kv.transport");
 
     @TempDir
     private static Path folder;
@@ -76,7 +76,8 @@ class MavenZipIT {
 
     private static Set<String> modules() {
         Set<String> names = new TreeSet<>(APIS);
-        names.addAll(List.of("kv.admin", "kv.client", "kv.member", "kv.net", "kv.store"));
+        names.addAll(
+                List.of("kv.admin", "kv.client", "kv.member", "kv.net", "kv.raft", "kv.store"));
         Stream.of(Path.of(System.getProperty("kvd.root"), "plugins").toFile().list())
                 .filter(name -> !name.equals("examples"))
                 .forEach(name -> names.add("kv.plugin." + name.replace('-', '.')));

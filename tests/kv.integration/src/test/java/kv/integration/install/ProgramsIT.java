@@ -96,17 +96,6 @@ class ProgramsIT {
     }
 
     @Test
-    void programsThatWereCompiledForAReleaseRunUnchanged() throws IOException {
-        sh("cp '" + PROGRAMS.resolveSibling("golden/released/program/a5dbaf4e") + "'/*.jar .");
-        copy("modular", "");
-        sh("mvn -q" + LIBRARIES);
-        run(JAVA_25 + "-p modular.jar:lib -m example/example.Main");
-        sh("rm -r lib data");
-        String output = runEmbedded("", JAVA_25 + "-cp 'embedded.jar:lib/*' Main");
-        assertEquals(2, output.lines().filter("put: 200"::equals).count(), output);
-    }
-
-    @Test
     void kvdEmbeddedRunsWithTheOldestLibrariesOfTheManual() throws IOException {
         String output = runEmbedded("");
         assertEquals(2, output.lines().filter("put: 200"::equals).count(), output);
@@ -144,14 +133,10 @@ class ProgramsIT {
     }
 
     private String runEmbedded(String mavenOption) throws IOException {
-        return runEmbedded(mavenOption, JAVA + "-cp 'lib/*' Main.java");
-    }
-
-    private String runEmbedded(String mavenOption, String command) throws IOException {
         copy("embedded", "");
         sh("mvn -q " + mavenOption + LIBRARIES);
         try (var ports = new ReservedPorts()) {
-            return sh(command + " https://127.0.0.1:" + ports.reserve()
+            return sh(JAVA + "-cp 'lib/*' Main.java https://127.0.0.1:" + ports.reserve()
                     + " https://127.0.0.1:" + ports.reserve());
         }
     }
