@@ -16,13 +16,15 @@ final class VersionMix {
     private VersionMix() {
     }
 
-    /// A replica of kvd may stay beside an older etcd, which is no unfinished upgrade. Beside a
-    /// newer etcd, it keeps the cluster version from rising.
+    /// Patch releases do not count, because kvd reports one, whichever its peers run. A replica of
+    /// kvd may stay beside an older etcd, which is no unfinished upgrade. Beside a newer etcd, it
+    /// keeps the cluster version from rising.
     static Optional<Verdict> concern(ClusterView view) {
         boolean newer = versions(view, member -> true).stream()
                 .anyMatch(VersionMix::isNewerThanKvd);
         List<String> versions = versions(view, member -> newer || member.learning().isEmpty());
-        if (versions.size() < 2) {
+        if (versions.stream().allMatch(version ->
+                Arrays.equals(majorAndMinor(version), majorAndMinor(versions.getFirst())))) {
             return Optional.empty();
         }
         boolean heldBack = newer && !versions.stream().allMatch(VersionMix::isNewerThanKvd);

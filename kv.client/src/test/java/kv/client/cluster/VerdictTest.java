@@ -166,7 +166,13 @@ class VerdictTest {
         }
         assertVerdict(Level.HEALTHY, "2 members", view(List.of(member(1, "3.5.33", 1), replica)));
         assertEquals("Finish the upgrade.", Verdict.of(
-                view(List.of(member(1, "3.8.0", 1), member(2, "3.8.1", 1)))).advice());
+                view(List.of(member(1, "3.8.0", 1), member(2, "3.9.1", 1)))).advice());
+    }
+
+    @Test
+    void patchReleasesAreNoUnfinishedUpgrade() {
+        assertVerdict(Level.HEALTHY, "3 members", view(List.of(
+                member(1, "3.7.5", 1), member(2, "3.7.1", 1), member(3, "3.7.12", 1))));
     }
 
     @Test
