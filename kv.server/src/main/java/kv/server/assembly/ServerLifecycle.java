@@ -1,6 +1,9 @@
 package kv.server.assembly;
 
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +31,9 @@ import kv.server.plugin.PluginSelection;
 import kv.server.port.AdvertisedHost;
 import kv.server.port.DefaultHost;
 import kv.server.telemetry.StartProgressReporter;
+import kv.store.file.DataDirectory;
+import kv.store.file.DiskFiles;
+import kv.store.file.EtcdGuard;
 
 /// The lifecycle of one server, from the first step of its start to its stop. The caller's thread
 /// waits for the steps that need no other member; a separate thread opens the client port later.
@@ -117,7 +123,20 @@ public final class ServerLifecycle implements AutoCloseable {
             OwnThread.create("kvd-server", false, () -> supervise(server, member)).start();
         } catch (RuntimeException | Error e) {
             server.onEarlyRefusal();
+            if (e instanceof RuntimeException failure
+                    && !belongsToKvd(config.member().dataDirectory())) {
+                throw StartFailure.inEtcdDirectory(failure);
+            }
             throw e;
+        }
+    }
+
+    private static boolean belongsToKvd(Path dataDirectory) {
+        try {
+            return Files.exists(DataDirectory.engineRecord(dataDirectory))
+                    || EtcdGuard.isGuard(DiskFiles.INSTANCE, EtcdGuard.path(dataDirectory));
+        } catch (IOException unreadable) {
+            return false;
         }
     }
 

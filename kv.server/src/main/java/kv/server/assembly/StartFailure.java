@@ -35,6 +35,14 @@ final class StartFailure {
                 .orElseGet(() -> convert(failure));
     }
 
+    /// Returns the failure with advice that suits a data directory that still belongs to etcd.
+    static RuntimeException inEtcdDirectory(RuntimeException failure) {
+        RefusedStart refusal = convert(failure);
+        String advice = refusal.nextStep().orElse("");
+        String adapted = RecoveryAdvice.forEtcdDirectory(advice);
+        return adapted.equals(advice) ? failure : refusal.advise(adapted);
+    }
+
     /// A plugin's interface declares some exceptions. Any other is a fault of the plugin, whose
     /// author needs the stack.
     private static RefusedStart ofPlugin(PluginFailure plugin, Throwable failure) {

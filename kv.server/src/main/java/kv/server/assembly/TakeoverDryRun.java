@@ -106,7 +106,12 @@ public final class TakeoverDryRun {
 
     private TakeoverPreview checkData(StorageProvider provider) throws IOException {
         requireEtcd(provider);
-        TakeoverPreview preview = TakeoverPreview.read(FILES, root, log, provider, etcdRunning);
+        TakeoverPreview preview;
+        try {
+            preview = TakeoverPreview.read(FILES, root, log, provider, etcdRunning);
+        } catch (StoreRefusal refusal) {
+            throw StartFailure.inEtcdDirectory(refusal);
+        }
         findings.reportOk("data", "member " + Long.toHexString(preview.memberId()) + " of etcd, "
                 + (etcdRunning ? "running" : "stopped") + ", without keys of the v2 API");
         return preview;

@@ -29,6 +29,14 @@ public final class RecoveryAdvice {
     public static final String FOR_MISSING_LOG =
             "check --wal-dir, or put the log back if it was moved. If it is lost, " + FOR_DAMAGE;
 
+    /// What replaces [#FOR_DAMAGE] for a directory of etcd, which `kvd snapshot save` refuses.
+    private static final String FOR_DAMAGE_OF_ETCD = "keep a copy of the data directory DIR. In a"
+            + " cluster that has a majority, remove this member and add it again with an empty"
+            + " directory; if a crash has only left the log behind the database, it is enough to"
+            + " let etcd run on DIR until it has caught up. Without a majority, restore a backup,"
+            + " or etcd's database with `kvd snapshot restore DIR/member/snap/db"
+            + " --skip-hash-check`, into a new directory.";
+
     /// Bounds the walk along an exception's causes, which may form a cycle.
     private static final int MAX_CAUSES = 16;
     private static final Pattern DAMAGE_WORDS = Pattern.compile(" (is|are) damaged| checksum ");
@@ -39,6 +47,12 @@ public final class RecoveryAdvice {
                     + " `kvd verify DIR` checks the stored data.";
 
     private RecoveryAdvice() {
+    }
+
+    /// Adapts any advice to a data directory that still belongs to etcd.
+    public static String forEtcdDirectory(String advice) {
+        int start = advice.indexOf(FOR_DAMAGE);
+        return start < 0 ? advice : advice.substring(0, start) + FOR_DAMAGE_OF_ETCD;
     }
 
     /// Whether a storage engine has reported damage, in this failure or one of its causes.

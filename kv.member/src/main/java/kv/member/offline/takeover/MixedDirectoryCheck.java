@@ -84,6 +84,12 @@ public record MixedDirectoryCheck(FileAccess files, DataDirectory directory, Wal
     }
 
     private StoreRefusal refusalWithoutDatabase(LogOrigin origin) {
+        if (directory.engine().isEmpty()
+                && !files.exists(directory.engineDirectory(provider.name()))) {
+            return new StoreRefusal(database(), "is missing in this data directory of etcd",
+                    "put the file back if it was moved. " + CLUSTER_ADVICE
+                            + " Otherwise restore a backup into a new directory.");
+        }
         return new StoreRefusal(log.path(), describe(origin) + ", and etcd may have written it",
                 "if you have moved etcd's database away, put it back as " + database()
                         + " and try again. " + CLUSTER_ADVICE + " " + adviceForKvdData()
