@@ -1,7 +1,9 @@
 package kv.plugin.protocol.http2.grpc;
 
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
@@ -26,22 +28,41 @@ final class Messages {
     /// Decodes a request. Its byte fields are slices of `bytes`, so the array must not be used
     /// elsewhere.
     ///
-    /// @throws KvException `Internal`, with the text of etcd's gRPC library
+    /// @throws KvException `Internal`, with the text of etcd's gRPC library, or the refusal of
+    ///     [UnknownFieldLimit]
     static <M extends MessageLite> M decode(Parser<M> parser, byte[] bytes) {
-        CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
-        in.enableAliasing(true);
-        in.setRecursionLimit(MAX_DEPTH);
         try {
-            M message = parser.parseFrom(in);
-            in.checkLastTagWas(0);
-            return message;
-        } catch (InvalidProtocolBufferException e) {
+            return UnknownFieldLimit.canBeExceededBy(bytes)
+                    ? parseLarge(parser, bytes) : parse(parser, bytes);
+        } catch (IOException e) {
             String detail = e.getMessage().contains("UTF-8")
                     ? "string field contains invalid UTF-8"
                     : "proto: cannot parse invalid wire-format data";
             throw new KvException(
                     StatusCode.INTERNAL, "grpc: error unmarshalling request: " + detail);
         }
+    }
+
+    /// Skips unknown fields at first. If the result has the size of the request, there were none.
+    @SuppressWarnings("unchecked") // all requests are generated messages
+    private static <M extends MessageLite> M parseLarge(Parser<M> parser, byte[] bytes)
+            throws IOException {
+        Message known = parse(DiscardUnknownFieldsParser.wrap((Parser<Message>) parser), bytes);
+        if (known.getSerializedSize() == bytes.length) {
+            return (M) known;
+        }
+        UnknownFieldLimit.check(known.getDescriptorForType(), bytes);
+        return parse(parser, bytes);
+    }
+
+    private static <M extends MessageLite> M parse(Parser<M> parser, byte[] bytes)
+            throws InvalidProtocolBufferException {
+        CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+        in.enableAliasing(true);
+        in.setRecursionLimit(MAX_DEPTH);
+        M message = parser.parseFrom(in);
+        in.checkLastTagWas(0);
+        return message;
     }
 
     /// Length of the encoded message in bytes.

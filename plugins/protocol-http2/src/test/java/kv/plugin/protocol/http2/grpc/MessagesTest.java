@@ -3,12 +3,15 @@ package kv.plugin.protocol.http2.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.protobuf.UnknownFieldSet;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MessagesTest {
 
@@ -28,6 +31,37 @@ class MessagesTest {
         assertEquals(txn, Messages.decode(TxnRequest.parser(), txn.toByteArray()));
         assertThrows(KvException.class,
                 () -> Messages.decode(TxnRequest.parser(), nested(200).toByteArray()));
+    }
+
+    /// A proxy forwards them.
+    @Test
+    void keepsUnknownFieldsUpToTheLimit() {
+        TxnRequest txn = withUnknownFields(UnknownFieldLimit.MAX_FIELDS, false);
+
+        assertEquals(txn, Messages.decode(TxnRequest.parser(), txn.toByteArray()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refusesMoreUnknownFields(boolean inGroup) {
+        byte[] txn = withUnknownFields(UnknownFieldLimit.MAX_FIELDS + 1, inGroup).toByteArray();
+
+        var refusal = assertThrows(KvException.class,
+                () -> Messages.decode(TxnRequest.parser(), txn));
+        assertEquals("kvd: the request has more than 4096 unknown fields", refusal.getMessage());
+    }
+
+    private static TxnRequest withUnknownFields(int count, boolean inGroup) {
+        UnknownFieldSet.Builder fields = UnknownFieldSet.newBuilder();
+        for (int number = 1; number <= count; number++) {
+            fields.mergeField(number, UnknownFieldSet.Field.newBuilder().addFixed32(0).build());
+        }
+        UnknownFieldSet group = UnknownFieldSet.newBuilder().addField(1,
+                UnknownFieldSet.Field.newBuilder().addGroup(fields.build()).build()).build();
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        txn.addFailureBuilder().getRequestPutBuilder().setLease(1)
+                .setUnknownFields(inGroup ? group : fields.build());
+        return txn.build();
     }
 
     @Test
