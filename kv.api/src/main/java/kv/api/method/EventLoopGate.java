@@ -82,6 +82,11 @@ record EventLoopGate(CallGate gate, Executor loop, OpenCalls openCalls) implemen
     }
 
     @Override
+    public <Q extends MessageLite> Q clean(Q request) {
+        return gate.clean(request);
+    }
+
+    @Override
     public <R extends MessageLite> void serve(CallContext call, String method,
             MessageLite request, Reply<R> reply, BiConsumer<CallContext, Reply<R>> service) {
         gate.serve(call, method, request, reply, service);

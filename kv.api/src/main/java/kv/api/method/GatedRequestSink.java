@@ -1,19 +1,18 @@
 package kv.api.method;
 
 import com.google.protobuf.MessageLite;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import kv.api.service.RequestSink;
 
-/// Passes each request of a stream to the call gate first, and then to the service.
+/// Passes each request of a stream to a step of the call gate, and its result to the service.
 ///
 /// @param <Q> the request message
-record GatedRequestSink<Q extends MessageLite>(Consumer<MessageLite> gate, RequestSink<Q> service)
+record GatedRequestSink<Q extends MessageLite>(UnaryOperator<Q> gate, RequestSink<Q> service)
         implements RequestSink<Q> {
 
     @Override
     public void next(Q request) {
-        gate.accept(request);
-        service.next(request);
+        service.next(gate.apply(request));
     }
 
     @Override

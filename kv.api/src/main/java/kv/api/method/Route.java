@@ -41,8 +41,9 @@ public sealed interface Route<Q extends MessageLite, R extends MessageLite> {
                 lender.runOnLoop(() -> call(bound, request, tracked), tracked::fail);
                 return;
             }
-            gate.serve(call, method.fullName(), request, reply, (admitted, receiver) ->
-                    method.target().serve(service, admitted, request, receiver));
+            Q clean = gate.clean(request);
+            gate.serve(call, method.fullName(), clean, reply, (admitted, receiver) ->
+                    method.target().serve(service, admitted, clean, receiver));
         }
     }
 
@@ -59,11 +60,12 @@ public sealed interface Route<Q extends MessageLite, R extends MessageLite> {
 
         /// Handles one call. The protocol calls this on the call's event loop.
         public void call(StreamCall call, Q request, ReplyStream<R> reply) {
-            gate.begin(call, request, () -> {
+            Q clean = gate.clean(request);
+            gate.begin(call, clean, () -> {
                 AdmittedStream<R> stream = gate.open(call, method.fullName(), reply, call::revoke);
                 call.onEnd(stream.ended());
-                stream.received().accept(request);
-                method.target().serve(service, stream.call(), request, stream.reply());
+                stream.received().accept(clean);
+                method.target().serve(service, stream.call(), clean, stream.reply());
             }, reply::fail);
         }
     }
@@ -87,10 +89,12 @@ public sealed interface Route<Q extends MessageLite, R extends MessageLite> {
             gate.begin(call, () -> {
                 AdmittedStream<R> stream = gate.open(call, method.fullName(), reply, call::revoke);
                 call.onEnd(stream.ended());
-                early.passTo(new GatedRequestSink<>(stream.received(),
-                        method.target().open(service, stream.call(), stream.reply())));
+                early.passTo(new GatedRequestSink<>(request -> {
+                    stream.received().accept(request);
+                    return request;
+                }, method.target().open(service, stream.call(), stream.reply())));
             }, reply::fail);
-            return early.sink();
+            return new GatedRequestSink<>(gate::clean, early.sink());
         }
     }
 }

@@ -23,6 +23,14 @@ public interface CallGate {
         }
     };
 
+    /// Returns a request as the rest of this gate and the service are to get it. Every request of
+    /// a call passes here first. A member drops the fields that it does not know.
+    ///
+    /// @throws KvException if the request is malformed
+    default <Q extends MessageLite> Q clean(Q request) {
+        return request;
+    }
+
     /// Takes a unary call through [#begin] and [#admit] to its service. A gate that measures calls
     /// overrides this, and gives the service its own context and reply.
     ///
@@ -42,7 +50,7 @@ public interface CallGate {
         return new AdmittedStream<>(call, reply, lite -> { }, admitStream(call, method, revoked));
     }
 
-    /// The first step of every call. Runs `serve` immediately, or later on the call's event loop if
+    /// The first check of every call. Runs `serve` at once, or later on the call's event loop if
     /// this member must first apply entries that the caller relies on, such as its login, or must
     /// have its token checked by a plugin.
     ///
@@ -53,7 +61,7 @@ public interface CallGate {
         serve.run();
     }
 
-    /// The first step of a call with one request. It names the request, so that the gate can limit
+    /// The first check of a call with one request. It names the request, so that the gate can limit
     /// the memory of the calls that it delays.
     default void begin(
             CallContext call, MessageLite request, Runnable serve, Consumer<KvException> refuse) {

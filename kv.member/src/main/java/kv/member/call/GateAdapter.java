@@ -15,6 +15,11 @@ import kv.api.service.ReplyStream;
 record GateAdapter(ServiceGate gate, CallOrigin origin) implements CallGate {
 
     @Override
+    public <Q extends MessageLite> Q clean(Q request) {
+        return RequestCleaner.clean(request);
+    }
+
+    @Override
     public <R extends MessageLite> void serve(CallContext context, String method,
             MessageLite request, Reply<R> reply, BiConsumer<CallContext, Reply<R>> service) {
         new TrackedUnary<>(this, context, method, request, reply, service).begin();

@@ -5,6 +5,7 @@
 ///
 /// | Step | |
 /// |---|---|
+/// | [RequestCleaner] | drops unknown fields, and refuses what members would decode differently |
 /// | [CallAuthorizer] | waits for the login, identifies the caller and checks its rights |
 /// | [ClientVersionCounter] | counts calls by the version of their client |
 /// | [AvailabilityCheck] | refuses what a learner or a member without a leader cannot serve |

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.UnknownFieldSet;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.StatusRequest;
 import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.service.AuthService;
 import kv.api.service.AwaitedReply;
@@ -45,6 +47,7 @@ import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
+import kv.api.service.RequestSink;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.api.spi.authentication.Identity;
@@ -169,6 +172,35 @@ class ServiceGateTest {
 
     private void assertRefused(ErrorCode code, Executable call) {
         assertEquals(Optional.of(code), assertThrows(KvException.class, call).code());
+    }
+
+    @Test
+    void servicesGetOnlyTheKnownFieldsOfEachKindOfCall() {
+        List<Object> received = new ArrayList<>();
+        KvService kv = guarded(KvService.class, (KvService) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {KvService.class},
+                (proxy, method, arguments) -> received.add(arguments[1])), CallOrigin.PROCESS);
+        WatchService watch = guarded(WatchService.class, (call, reply) -> new RequestSink<>() {
+            @Override
+            public void next(WatchRequest request) {
+                received.add(request);
+            }
+
+            @Override
+            public void halfClosed() {
+                // the test sends only one request
+            }
+        }, CallOrigin.PROCESS);
+        UnknownFieldSet unknown = UnknownFieldSet.newBuilder()
+                .addField(99, UnknownFieldSet.Field.newBuilder().addVarint(1).build()).build();
+
+        kv.put(ANY, PUT.toBuilder().setUnknownFields(unknown).build(), new AwaitedReply<>());
+        kv.rangeStream(ANY, RangeRequest.newBuilder().setUnknownFields(unknown).build(), null);
+        watch.watch(ANY, null).next(WatchRequest.newBuilder().setUnknownFields(unknown).build());
+
+        assertEquals(
+                List.of(PUT, RangeRequest.getDefaultInstance(), WatchRequest.getDefaultInstance()),
+                received);
     }
 
     @Test

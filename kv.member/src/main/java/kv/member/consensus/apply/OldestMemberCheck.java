@@ -50,6 +50,10 @@ public final class OldestMemberCheck implements ProposalCheck {
 
     @Override
     public void admit(InternalRaftRequest.Builder command) {
+        if (command.hasTxn() && DeletedKeyReuse.isIn(command.getTxn())
+                && !survey.programs().onlyKvd()) {
+            throw new KvException(ErrorCode.DUPLICATE_KEY);
+        }
         PeerVersion oldest = oldestVersion(command);
         boolean older = oldest.compareTo(EtcdVersions.NEWEST) < 0
                 || !cluster.rules().deviations().isEmpty();

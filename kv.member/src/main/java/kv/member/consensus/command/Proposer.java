@@ -10,6 +10,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.RequestHeader;
 import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
+import kv.api.text.TextFileReader;
 import kv.member.call.CallerIdentifier;
 import kv.member.call.TrackedCall;
 import kv.member.loop.Clock;
@@ -149,6 +150,10 @@ public final class Proposer {
 
     private CommandPayload encode(
             long id, Identity caller, InternalRaftRequest.Builder command) {
+        if (!caller.user().isEmpty() && TextFileReader.hasInvalidBytes(caller.user())) {
+            // The other members would decode another name, which may be that of a user.
+            throw new KvException(ErrorCode.PERMISSION_DENIED);
+        }
         command.setHeader(RequestHeader.newBuilder().setID(id)
                 .setUsername(caller.user()).setAuthRevision(caller.authRevision()));
         limits.check().admit(command);

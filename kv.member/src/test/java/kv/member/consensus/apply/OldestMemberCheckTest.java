@@ -146,6 +146,26 @@ class OldestMemberCheckTest {
     }
 
     @Test
+    void aPutThatNeedsADeletedKeyStaysOutOfTheLogOfEtcd() {
+        world.setVersion("3.7.0");
+        world.othersRelease = "3.7.5";
+        world.versions.survey().ask();
+        assertRefused("duplicate key", afterDeletionFromK(txn(put("k").setIgnoreValue(true))));
+        assertRefused("duplicate key",
+                afterDeletionFromK(nestedTxn(put("z").setIgnoreLease(true))));
+        admit(afterDeletionFromK(txn(put("a").setIgnoreValue(true))));
+        admit(afterDeletionFromK(txn(put("z"))));
+    }
+
+    private static InternalRaftRequest.Builder afterDeletionFromK(
+            InternalRaftRequest.Builder command) {
+        command.getTxnBuilder().addSuccessBuilder(0).getRequestTxnBuilder().addFailureBuilder()
+                .getRequestDeleteRangeBuilder().setKey(ByteString.copyFromUtf8("k"))
+                .setRangeEnd(ByteString.copyFrom(new byte[1]));
+        return command;
+    }
+
+    @Test
     void authenticationIsNotTurnedOnBesideAnOldPatchRelease() {
         world.setVersion("3.5.0");
         world.othersRelease = "3.5.16";

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.LeaseCheckpoint;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.service.ClientCall;
+import kv.api.spi.authentication.Identity;
 import kv.member.call.CallerIdentifier;
 import kv.member.consensus.command.PendingProposal.Waiter;
 import kv.member.loop.Clock;
@@ -56,6 +58,20 @@ class ProposerTest {
     private static void assertOverloaded(Executable proposal) {
         assertEquals(Optional.of(ErrorCode.TOO_MANY_REQUESTS),
                 assertThrows(KvException.class, proposal).code());
+    }
+
+    @Test
+    void refusesUserNamesThatTheOtherMembersWouldDecodeDifferently() {
+        var caller = new Identity("who" + Character.MIN_HIGH_SURROGATE, 1);
+        var callers = (CallerIdentifier) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {CallerIdentifier.class}, (proxy, method, arguments) -> caller);
+        var asCaller = new Proposer(new RequestIds(-1, 1), registry, proposed::add, Clock.SYSTEM,
+                callers, new Proposer.Limits(() -> 0, MAX_REQUEST_BYTES, 1, ProposalCheck.NONE));
+
+        var refusal = assertThrows(KvException.class, () -> asCaller.propose(
+                ClientCall.unlimited(), InternalRaftRequest.newBuilder(), Waiter.NONE));
+
+        assertEquals(Optional.of(ErrorCode.PERMISSION_DENIED), refusal.code());
     }
 
     @Test

@@ -16,5 +16,6 @@
 /// - a full disk (a separate tmpfs), on which the member exits with code 65
 ///
 /// `PeerPortIT` sends other clusters, old versions, unknown members, truncated and random bodies,
-/// random bytes, and requests that never end.
+/// random bytes, and requests that never end. [MutatedRequestsIT] sends the requests of
+/// [RequestMutator] to kvd beside etcd.
 package kv.integration.cluster;
