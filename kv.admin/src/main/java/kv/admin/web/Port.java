@@ -134,12 +134,15 @@ public record Port(URI address, boolean loopback, Optional<Supplier<SSLEngine>> 
         /// A browser opens up to six connections.
         private static final int MIN_CONNECTIONS = 12;
         private static final int MAX_CONNECTIONS = 512;
+        /// Jetty does not limit the number of header fields, and tiny ones can take 2 MB.
+        private static final long HEAP_BYTES_PER_CONNECTION = 4 << 20;
 
         private final RefusalLog log = new RefusalLog(LOG);
 
         Limit(ServerConnector connector) {
-            super(Math.clamp(OpenFileLimit.ofProcess().minConnectionsPerPort(), MIN_CONNECTIONS,
-                    MAX_CONNECTIONS), connector);
+            super(Math.clamp(Math.min(OpenFileLimit.ofProcess().minConnectionsPerPort(),
+                            Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_CONNECTION),
+                    MIN_CONNECTIONS, MAX_CONNECTIONS), connector);
         }
 
         @Override

@@ -40,8 +40,8 @@ record ClientPort(ProgramPlugins plugins, HostedProgram host, MetricRegistry reg
         ClientMemory memory = MemberMemory.ofProcess().clientMemory();
         plugins.catalog().facilities().offer(registry);
         plugins.catalog().facilities().offer(services, services, memory);
-        listener.serve(assembler.clientProtocols(port.limits(), () ->
-                new HttpProtocol(HttpConfig.standard(AccessControl.none()), pages, registry)));
+        listener.serve(assembler.clientProtocols(port.limits(), () -> new HttpProtocol(
+                HttpConfig.standard(AccessControl.none()), pages, registry, memory)));
         host.add(listener::stopAccepting); // again, because the host closes the last part first
         return listener.url();
     }

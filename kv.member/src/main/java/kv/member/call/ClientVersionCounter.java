@@ -18,6 +18,8 @@ public final class ClientVersionCounter {
     /// Maximum number of versions that are counted separately, because a client may send any text
     /// as its version. Further versions are counted together as unknown.
     private static final int MAX_VERSIONS = 64;
+    /// A longer version is counted as unknown, because a label is kept until the member stops.
+    private static final int MAX_VERSION_CHARS = 64;
 
     private final MetricRegistry metrics;
     private final Map<String, MetricRegistry.Counter> unaryCounters = new ConcurrentHashMap<>();
@@ -47,7 +49,7 @@ public final class ClientVersionCounter {
             if (!ByteString.copyFrom(version, StandardCharsets.ISO_8859_1).isValidUtf8()) {
                 throw new KvException(ErrorCode.INVALID_CLIENT_API_VERSION);
             }
-            counter = known.size() < MAX_VERSIONS
+            counter = known.size() < MAX_VERSIONS && version.length() <= MAX_VERSION_CHARS
                     ? known.computeIfAbsent(version, named -> counter(type, named))
                     : known.get(UNKNOWN);
         }

@@ -41,6 +41,8 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
     private static final int MAX_PEER_BYTES = 512 << 20;
     /// For ports whose requests count in no share of the memory.
     private static final int MAX_UNCOUNTED_BYTES = 64 << 10;
+    /// A metrics port has its own budgets, so that probes never wait for the clients.
+    private static final int METRICS_PORT_BYTES = 2 << 20;
 
     /// The health checks, which every port has except the peer port.
     List<HttpHandler> health() {
@@ -89,7 +91,8 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
     HttpProtocol metricsOnly() {
         List<HttpHandler> handlers = besideMetrics();
         metrics.handler().ifPresent(handlers::add);
-        return new HttpProtocol(uncounted(), handlers, metrics.registry());
+        return new HttpProtocol(uncounted(), handlers, metrics.registry(),
+                ClientMemory.of(METRICS_PORT_BYTES));
     }
 
     private static HttpConfig uncounted() {

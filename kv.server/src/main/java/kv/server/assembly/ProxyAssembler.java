@@ -22,6 +22,7 @@ import kv.server.plugin.PluginCatalog;
 import kv.server.port.NettyNetwork;
 import kv.server.port.TlsPorts;
 import kv.store.file.DiskFiles;
+import kv.store.memory.MemberMemory;
 import kv.transport.Listener;
 import kv.transport.forward.HttpForwarder;
 import kv.transport.http.AccessControl;
@@ -67,7 +68,8 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
         metrics.handler().ifPresent(handlers::add);
         var access = new AccessControl(true, config.listen().corsOrigins(), Set.of());
         List<ConnectionProtocol> http = binding.assembler().httpOnly(Port.CLIENT,
-                new HttpProtocol(HttpConfig.standard(access), handlers, metrics.registry()));
+                new HttpProtocol(HttpConfig.standard(access), handlers, metrics.registry(),
+                        MemberMemory.ofProcess().clientMemory()));
         for (Listener listener : listeners) {
             listener.serve(http);
             LOG.info("proxy started listening on client requests", "host", listener.url(),

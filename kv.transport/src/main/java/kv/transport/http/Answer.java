@@ -38,6 +38,10 @@ record Answer(HttpResponseStatus status, Map<String, String> headers, byte[] bod
                 "Pages of this origin may not open a WebSocket. Add the origin to --cors.");
     }
 
+    static Answer busy() {
+        return error(HttpResponseStatus.SERVICE_UNAVAILABLE, "Service Unavailable");
+    }
+
     static Answer failed() {
         return error(HttpResponseStatus.INTERNAL_SERVER_ERROR, "Internal Server Error");
     }

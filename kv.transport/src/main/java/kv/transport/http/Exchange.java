@@ -46,6 +46,7 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
     private final HttpRequest head;
     private final String path;
     private final Map<String, List<String>> query;
+    private final long heldBytes;
     private volatile byte[] body;
     private final AtomicBoolean answered = new AtomicBoolean();
     private final List<Runnable> onClose = new ArrayList<>();
@@ -56,7 +57,8 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
     private enum Progress { WAITING, STREAMING, DONE, ABANDONED }
 
     Exchange(HttpConnection connection, FullHttpRequest request, String path,
-            Map<String, List<String>> query) {
+            Map<String, List<String>> query, long heldBytes) {
+        this.heldBytes = heldBytes;
         this.connection = connection;
         this.ctx = connection.context();
         this.head = request;
@@ -162,6 +164,11 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
     }
 
     private void send(HttpResponseStatus status, Map<String, String> fields, byte[] content) {
+        if (connection.site().lacksRoom(method(), content.length)) {
+            Answer busy = Answer.busy();
+            send(busy.status(), busy.headers(), busy.body());
+            return;
+        }
         progress = Progress.DONE;
         var response = new DefaultFullHttpResponse(
                 head.protocolVersion(), status, Unpooled.wrappedBuffer(content));
@@ -222,6 +229,11 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
     @Override
     public void mayIdle() {
         idles = true;
+    }
+
+    /// What the connection has counted for the request.
+    long heldBytes() {
+        return heldBytes;
     }
 
     boolean idles() {

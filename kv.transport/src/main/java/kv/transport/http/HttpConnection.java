@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import kv.api.spi.http.WebSocket;
+import kv.api.spi.memory.MemoryBudget;
 import kv.transport.http.websocket.Handshake;
 import kv.transport.http.websocket.SocketConnection;
 import kv.transport.netty.LingeringClose;
@@ -43,8 +44,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private static final System.Logger LOG = System.getLogger(HttpConnection.class.getName());
 
+    /// The name of the decoder's handler in the pipeline. TLS has one of the same type.
+    static final String DECODER_TRIMMING = "http-trimming";
+
     /// Time to send the response after the client has half-closed the connection, in milliseconds.
     private static final long HALF_CLOSED_MS = 10_000;
+    /// The heap of a request without its target, fields and body.
+    private static final int REQUEST_BYTES = 400;
 
     private final HttpProtocol protocol;
     private final RequestClock clock;
@@ -86,15 +92,32 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         FullHttpMessage arrived = (FullHttpMessage) message;
-        if (ending) {
+        if (ending || waiting.peekLast() instanceof FullHttpResponse last && !isInterim(last)) {
             // The connection is closing. The client has sent this request before it could know
             // that, so the request is discarded.
             arrived.release();
             return;
         }
         clock.requestArrived();
+        if (!memory.hold(heldBytes(arrived))) {
+            memory.hold(-heldBytes(arrived));
+            arrived.release();
+            arrived = Malformed.NO_ROOM.response();
+        }
         waiting.add(arrived);
         takeRequests();
+    }
+
+    /// The memory of a request until its response is complete. A large body has a reservation.
+    private static long heldBytes(FullHttpMessage message) {
+        int bodyBytes = message.content().readableBytes();
+        return message instanceof HttpRequest request ? REQUEST_BYTES
+                + RequestDecoder.headBytes(request) + Math.min(bodyBytes, MemoryBudget.FREE_BYTES)
+                : 0;
+    }
+
+    private static boolean isInterim(FullHttpResponse response) {
+        return response.status().equals(HttpResponseStatus.CONTINUE);
     }
 
     @Override
@@ -146,7 +169,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     /// Sends a refusal, or the `100 Continue` for which the client waits with its body.
     private void send(FullHttpResponse response) {
-        boolean interim = response.status().equals(HttpResponseStatus.CONTINUE);
+        boolean interim = isInterim(response);
         lastWrite = ctx.writeAndFlush(response);
         if (!interim) {
             protocol.counts().malformed();
@@ -169,7 +192,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         site.serve(request, (path, query) -> {
-            current = new Exchange(this, request, path, query);
+            current = new Exchange(this, request, path, query, heldBytes(request));
             if (inputClosed) {
                 leaveHalfOpen();
             }
@@ -182,7 +205,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         protocol.release(ctx.channel());
         change(Map.of("upgrade", upgrade.upgradeName()), () -> {
             upgrade.upgrade(ctx.channel(), request);
-            ctx.pipeline().remove(clock).remove(memory);
+            ctx.pipeline().remove(memory).remove(clock);
         });
     }
 
@@ -223,6 +246,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         pipeline.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
         install.run();
         pipeline.remove(HttpResponseEncoder.class);
+        pipeline.remove(DECODER_TRIMMING);
         pipeline.remove(RequestDecoder.class);
         // If the request was queued behind an earlier one, reading from the connection is still
         // paused.
@@ -236,6 +260,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     /// Called by the exchange when its response has been written.
     void finished(ChannelFuture answer, boolean keepAlive) {
+        memory.hold(-current.heldBytes());
         current = null;
         memory.releaseTaken();
         lastWrite = answer;

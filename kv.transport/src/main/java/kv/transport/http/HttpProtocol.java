@@ -21,6 +21,7 @@ import kv.api.spi.protocol.ProtocolLimits;
 import kv.transport.http.websocket.SocketConnection;
 import kv.transport.netty.NettyProtocol;
 import kv.transport.netty.ReadGate;
+import kv.transport.netty.Trimming;
 import kv.transport.netty.UnsentBytes;
 
 /// HTTP/1.1 for one port: claims connections that begin like a request, and passes the requests to
@@ -64,7 +65,7 @@ public final class HttpProtocol implements NettyProtocol {
         this.memory = memory;
         this.config = config;
         this.counts = new HttpCounts(metrics);
-        this.site = new HttpSite(config, handlers, counts);
+        this.site = new HttpSite(config, handlers, counts, memory.responses());
         this.streamedPaths = handlers.stream().filter(StreamedHandler.class::isInstance)
                 .flatMap(handler -> handler.prefixes().stream())
                 .collect(Collectors.toUnmodifiableSet());
@@ -124,19 +125,22 @@ public final class HttpProtocol implements NettyProtocol {
         // A client that has shut down its sending half still expects the response.
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         var clock = new RequestClock(config, counts);
-        var requests = new RequestMemory(memory.requests(), config.maxBodyBytes(), clock);
+        var requests = new RequestMemory(memory, config.maxBodyBytes());
         var connection = new HttpConnection(this, clock, requests);
+        var decoder = new RequestDecoder(config.maxHeaderBytes(), requests);
         channel.pipeline().addLast(
                 new UnsentBytes(memory.responses()),
                 clock,
                 requests,
                 new LineEndNormalizer(),
                 connection.responseEncoder(),
-                new RequestDecoder(config.maxHeaderBytes()),
+                decoder,
                 new BodyStream(streamedPaths),
                 new StreamedRequestBody(site, requests, connection::takeRequests),
                 new RequestAggregator(config.maxBodyBytes(), requests),
                 connection);
+        channel.pipeline().addBefore(channel.pipeline().context(decoder).name(),
+                HttpConnection.DECODER_TRIMMING, new Trimming(decoder));
         ReadGate.of(channel).replay(firstBytes);
     }
 

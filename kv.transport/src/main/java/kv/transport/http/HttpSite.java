@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
+import kv.api.spi.memory.MemoryBudget;
 import kv.transport.tls.TlsConnections;
 
 /// Serves the HTTP requests of one port, for all versions of HTTP: applies access control,
@@ -16,18 +17,30 @@ import kv.transport.tls.TlsConnections;
 /// connection's event loop.
 public final class HttpSite {
 
+    /// The most header fields in a request. Each takes a hundred bytes, however short it is.
+    public static final int MAX_HEADER_FIELDS = 1000;
+
+    /// A target is kept as it has arrived, and as path and query, both raw and decoded.
+    private static final int TARGET_COPIES = 4;
+    /// The heap of a query parameter besides its text, and the most that Netty decodes.
+    private static final int PARAMETER_BYTES = 200;
+    private static final int MAX_PARAMETERS = 1024;
     private static final System.Logger LOG = System.getLogger(HttpSite.class.getName());
 
     private final HttpConfig config;
     private final AccessControl access;
     private final Routes routes;
     private final HttpCounts counts;
+    private final MemoryBudget responses;
 
-    HttpSite(HttpConfig config, List<HttpHandler> handlers, HttpCounts counts) {
-        this(config, config.access(), new Routes(handlers), counts);
+    HttpSite(HttpConfig config, List<HttpHandler> handlers, HttpCounts counts,
+            MemoryBudget responses) {
+        this(config, config.access(), new Routes(handlers), counts, responses);
     }
 
-    private HttpSite(HttpConfig config, AccessControl access, Routes routes, HttpCounts counts) {
+    private HttpSite(HttpConfig config, AccessControl access, Routes routes, HttpCounts counts,
+            MemoryBudget responses) {
+        this.responses = responses;
         this.config = config;
         this.access = access;
         this.routes = routes;
@@ -38,7 +51,7 @@ public final class HttpSite {
     /// allowed, because DNS rebinding does not work there.
     public HttpSite on(Channel channel) {
         return TlsConnections.secure(channel)
-                ? new HttpSite(config, access.overTls(), routes, counts) : this;
+                ? new HttpSite(config, access.overTls(), routes, counts, responses) : this;
     }
 
     /// An exchange that [HttpSite] can serve. This package implements it for HTTP/1.1; plugins
@@ -59,6 +72,24 @@ public final class HttpSite {
     /// decoded and copied into the log.
     public static long requestBytes(long bodyBytes) {
         return 3 * bodyBytes;
+    }
+
+    /// The memory that a request's target takes while the request is served.
+    public static long targetBytes(CharSequence target) {
+        int parameters = 0;
+        for (int i = 0; i < target.length() && parameters < MAX_PARAMETERS; i++) {
+            char c = target.charAt(i);
+            parameters += c == '&' || c == ';' ? 1 : 0;
+        }
+        return (long) TARGET_COPIES * target.length() + (long) PARAMETER_BYTES * parameters;
+    }
+
+    /// Whether a complete response must give way to status 503. Pages such as `/metrics` reserve no
+    /// memory, so clients that do not read them could otherwise hold any amount. The response to a
+    /// method that may have changed something is always sent.
+    public boolean lacksRoom(CharSequence method, int responseBytes) {
+        return responseBytes > MemoryBudget.FREE_BYTES && responses.overdrawn()
+                && "GET".contentEquals(method);
     }
 
     /// Serves a request.

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 record Malformed(int code, String reason) {
 
     static final Malformed TOO_LARGE = new Malformed(413, "Request Entity Too Large");
+    static final Malformed NO_ROOM = new Malformed(503, "Service Unavailable");
 
     private static final Pattern HOST = Pattern.compile("[\\w!$%&'()*+,.:;=\\[\\]~-]*");
 
@@ -54,6 +55,7 @@ record Malformed(int code, String reason) {
         return switch (cause) {
             case TooLongHttpHeaderException failure -> tooLongHeader();
             case TooLongHttpLineException failure -> tooLongHeader();
+            case RequestDecoder.NoRoom failure -> NO_ROOM;
             default -> badRequest("");
         };
     }

@@ -2,6 +2,7 @@ package kv.transport.http;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
@@ -114,6 +115,18 @@ final class RequestAggregator extends ChannelInboundHandlerAdapter {
         request.headers().remove(HttpHeaderNames.TRANSFER_ENCODING);
         HttpUtil.setContentLength(request, content.readableBytes());
         ctx.fireChannelRead(request);
+    }
+
+    /// Whether the head of a request has arrived, and its body has not.
+    static boolean awaitsBody(Channel channel) {
+        RequestAggregator aggregator = channel.pipeline().get(RequestAggregator.class);
+        return aggregator != null && aggregator.head != null;
+    }
+
+    /// Refuses the request whose body is arriving, for lack of memory.
+    static void refuseBody(Channel channel) {
+        ChannelHandlerContext ctx = channel.pipeline().context(RequestAggregator.class);
+        ((RequestAggregator) ctx.handler()).refuse(ctx, Malformed.NO_ROOM);
     }
 
     /// Passes on a refusal. Nothing is read after it, because its connection will be closed.

@@ -5,21 +5,31 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.memory.MemoryBudget.Reservation;
 import kv.transport.netty.ReadGate;
 import kv.transport.netty.Stall;
+import kv.transport.netty.Tally;
 
 /// Reserves memory for a large HTTP request or WebSocket message, and pauses reading until the
 /// memory is granted. It precedes the codec in the pipeline, because it must see bytes, not
 /// requests. Confined to the channel's event loop.
+///
+/// Whatever the connection holds without a reservation counts in the memory for unread requests:
+/// header fields, queued requests, and the beginning of a request that waits. Reads are small until
+/// there is a reservation, so a request of the usual kind waits without being counted.
 final class RequestMemory extends ChannelInboundHandlerAdapter {
 
     private static final System.Logger LOG = System.getLogger(RequestMemory.class.getName());
 
+    private static final int SMALL_READ_BYTES = MemoryBudget.FREE_BYTES;
+    /// What a connection may hold without counting it: a head with a token, and two small reads.
+    private static final int UNREAD_STEP_BYTES = 12 << 10;
+
     private final MemoryBudget requests;
+    private final Tally unread;
     private final int maxBodyBytes;
-    private final RequestClock clock;
     private final Stall stall = new Stall();
     private ChannelHandlerContext ctx;
     /// The bytes read since the last request was passed to its handler.
@@ -30,19 +40,38 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
     /// has taken but not yet answered. Each is null for a small request.
     private Reservation arrivingReservation;
     private Reservation takenReservation;
-    private boolean waitingForMemory;
+    /// The bytes of the request that waits for memory; -1 if none waits.
+    private long waitingBytes = -1;
     private Runnable whenGranted = () -> { };
     private Future<?> stallTimer;
 
-    RequestMemory(MemoryBudget requests, int maxBodyBytes, RequestClock clock) {
-        this.requests = requests;
+    RequestMemory(ClientMemory memory, int maxBodyBytes) {
+        requests = memory.requests();
+        unread = new Tally(memory.unread(), UNREAD_STEP_BYTES);
         this.maxBodyBytes = maxBodyBytes;
-        this.clock = clock;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         ctx = context;
+        limitReads(true);
+    }
+
+    private void limitReads(boolean small) {
+        ReadGate gate = ReadGate.of(ctx.channel());
+        if (gate != null) { // a closed channel has no handlers
+            gate.limitReads(small ? SMALL_READ_BYTES : Integer.MAX_VALUE);
+        }
+    }
+
+    /// Counts memory that the connection holds without a reservation; a negative change frees it.
+    ///
+    /// @return false if it has grown although there is no room, so that the request must be refused
+    boolean hold(long change) {
+        if (!ctx.isRemoved()) {
+            unread.add(change);
+        }
+        return change <= 0 || !unread.blocks();
     }
 
     /// Called when the header fields of a request have arrived.
@@ -60,11 +89,32 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
                 && !context.isRemoved()) {
             reserve(HttpSite.requestBytes(announcedBytes < 0 ? maxBodyBytes : announcedBytes));
         }
+        if (waitsForMemory()) {
+            long change = readBytes - waitingBytes;
+            waitingBytes = readBytes;
+            if (!hold(change)) {
+                refuseWaiting();
+            }
+        }
+    }
+
+    private void refuseWaiting() {
+        if (RequestAggregator.awaitsBody(ctx.channel())) {
+            releaseArriving();
+            RequestAggregator.refuseBody(ctx.channel());
+        } else {
+            ctx.close();
+        }
+    }
+
+    private boolean waitsForMemory() {
+        return waitingBytes >= 0;
     }
 
     private void reserve(long bytes) {
         Reservation made = requests.reservation(this);
         arrivingReservation = made;
+        limitReads(false);
         stallTimer =
                 ctx.executor().scheduleWithFixedDelay(this::checkStall, 1, 1, TimeUnit.SECONDS);
         if (!made.tryGrow(bytes)) {
@@ -79,16 +129,19 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
     }
 
     private void setWaiting(boolean now) {
-        boolean changes = waitingForMemory != now;
-        waitingForMemory = now;
-        if (changes && ctx.channel().isActive()) {
-            clock.suspend(now);
+        if (waitsForMemory() == now) {
+            return;
+        }
+        hold(-Math.max(0, waitingBytes));
+        waitingBytes = now ? 0 : -1;
+        if (ctx.channel().isActive()) {
+            ctx.pipeline().get(RequestClock.class).suspend(now);
             ReadGate.of(ctx.channel()).awaitMemory(now);
         }
     }
 
     private void checkStall() {
-        if (stall.tick(!waitingForMemory && requests.scarce())) {
+        if (stall.tick(!waitsForMemory() && requests.scarce())) {
             LOG.log(System.Logger.Level.WARNING, "closed the connection of "
                     + ctx.channel().remoteAddress() + ", whose request has stalled while other"
                     + " clients wait for memory");
@@ -105,7 +158,7 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
             reserve(HttpSite.requestBytes(bodyBytes));
         }
         whenGranted = granted;
-        return !waitingForMemory;
+        return !waitsForMemory();
     }
 
     /// Called when an admitted request goes to its handler.
@@ -118,6 +171,7 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
             takenReservation = arrivingReservation;
             arrivingReservation = null;
             takenReservation.resize(HttpSite.requestBytes(bodyBytes));
+            limitReads(true);
         }
     }
 
@@ -149,6 +203,12 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
         releaseTaken();
+        releaseArriving();
+        unread.add(-unread.bytes());
+        limitReads(false);
+    }
+
+    private void releaseArriving() {
         if (arrivingReservation != null) {
             stallTimer.cancel(false);
             arrivingReservation.close();

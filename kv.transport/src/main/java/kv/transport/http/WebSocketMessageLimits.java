@@ -13,6 +13,11 @@ record WebSocketMessageLimits(RequestClock clock, RequestMemory memory)
     }
 
     @Override
+    public boolean holds(long change) {
+        return memory.hold(change);
+    }
+
+    @Override
     public boolean admits(int bytes, Runnable granted) {
         return memory.admits(bytes, granted);
     }

@@ -27,7 +27,7 @@ import kv.api.spi.memory.Refusals;
 public final class ConnectionMemory {
 
     /// The heap of an idle watch stream without its watchers.
-    private static final int STREAM_BYTES = 1536;
+    public static final int STREAM_BYTES = 1536;
     /// Usage may exceed a limit by the limit divided by this number before connections are closed,
     /// so that a limit that varies a little closes nothing.
     private static final int TOLERANCE_DIVISOR = 16;

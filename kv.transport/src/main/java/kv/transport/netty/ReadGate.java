@@ -1,7 +1,9 @@
 package kv.transport.netty;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -22,6 +24,7 @@ public final class ReadGate extends ChannelInboundHandlerAdapter {
 
     private ChannelHandlerContext ctx;
     private final Queue<Object> waiting = new ArrayDeque<>();
+    private final ReadSize readSize = new ReadSize();
     private boolean full;
     private boolean held;
     private boolean awaitsMemory;
@@ -41,6 +44,17 @@ public final class ReadGate extends ChannelInboundHandlerAdapter {
     public void handlerAdded(ChannelHandlerContext ctx) {
         this.ctx = ctx;
         ctx.pipeline().addBefore(ctx.name(), null, new ReadRequests());
+        ChannelConfig config = ctx.channel().config();
+        if (config.getRecvByteBufAllocator() instanceof AdaptiveRecvByteBufAllocator usual) {
+            config.setRecvByteBufAllocator(readSize.maxMessagesPerRead(usual.maxMessagesPerRead()));
+        }
+    }
+
+    /// Limits the size of each read from the socket, and so what arrives before reading can pause.
+    ///
+    /// @param bytes [Integer#MAX_VALUE] for no limit
+    public void limitReads(int bytes) {
+        readSize.limit(bytes);
     }
 
     /// Drops requests to read while reading is paused. Netty's decoders and aggregators make them

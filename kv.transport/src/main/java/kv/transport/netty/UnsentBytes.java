@@ -8,12 +8,17 @@ import java.util.concurrent.TimeUnit;
 import kv.api.spi.memory.MemoryBudget;
 
 /// Counts a connection's unsent bytes against the memory budget for responses, and closes the
-/// connection at a [Stall]. In the pipeline it comes before the handlers of the protocol. Confined
-/// to the channel's event loop.
+/// connection at a [Stall]. While that budget is overdrawn, a connection with unsent bytes is not
+/// writable, so it is not read either. In the pipeline it comes before the handlers of the
+/// protocol. Confined to the channel's event loop.
 public final class UnsentBytes extends ChannelOutboundHandlerAdapter {
 
     private static final System.Logger LOG = System.getLogger(UnsentBytes.class.getName());
 
+    /// The number of this handler's flag among Netty's user-defined ones.
+    private static final int WRITABILITY_FLAG = 1;
+
+    private final MemoryBudget responses;
     private final Tally unsent;
     private final Stall stall = new Stall();
     private ChannelHandlerContext ctx;
@@ -25,6 +30,7 @@ public final class UnsentBytes extends ChannelOutboundHandlerAdapter {
 
     /// Creates the handler of one channel.
     public UnsentBytes(MemoryBudget responses) {
+        this.responses = responses;
         unsent = new Tally(responses);
     }
 
@@ -52,6 +58,10 @@ public final class UnsentBytes extends ChannelOutboundHandlerAdapter {
         if (unsent.counts() && !stallCheckScheduled) {
             stallCheckScheduled = true;
             ctx.executor().schedule(this::checkStall, 1, TimeUnit.SECONDS);
+        }
+        boolean writable = !(unsent.counts() && responses.overdrawn());
+        if (socket != null && writable != socket.getUserDefinedWritability(WRITABILITY_FLAG)) {
+            socket.setUserDefinedWritability(WRITABILITY_FLAG, writable);
         }
     }
 

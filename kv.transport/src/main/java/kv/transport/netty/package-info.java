@@ -9,7 +9,7 @@
 /// and [LingeringClose] closes a connection so that the client still receives the last response.
 /// [Tally] and [UnsentBytes] count what a connection holds in the memory of all connections, and
 /// [Stall] decides when it has held that for too long. A full listener closes connections with
-/// an old [IdleMark].
+/// an old [IdleMark]. [Trimming] keeps an idle connection from holding a large buffer.
 ///
 /// Not here: listeners, and protocols.
 package kv.transport.netty;

@@ -10,6 +10,7 @@ import io.netty.util.concurrent.Future;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import kv.transport.netty.Trimming;
 
 /// Waits for the first record of an accepted connection, and replaces itself in the pipeline by the
 /// TLS handlers that suit it. On a port that also takes plain connections, it only removes itself
@@ -76,8 +77,9 @@ final class FirstTlsRecordDecoder extends ByteToMessageDecoder {
             return;
         }
         if (handshake || !acceptsPlaintext) {
-            ctx.pipeline().addAfter(ctx.name(), null, check)
-                    .addAfter(ctx.name(), null, tlsHandlerFactory.apply(in));
+            SslHandler tls = tlsHandlerFactory.apply(in);
+            ctx.pipeline().addAfter(ctx.name(), null, check).addAfter(ctx.name(), null, tls)
+                    .addAfter(ctx.name(), null, new Trimming(tls));
         }
         // Removing this handler passes the received bytes on to the next one.
         ctx.pipeline().remove(this);

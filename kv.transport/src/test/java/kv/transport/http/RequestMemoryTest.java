@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -73,6 +74,73 @@ class RequestMemoryTest {
         respond();
         respond();
         assertEquals(0, memory.requests().usedBytes());
+    }
+
+    private EmbeddedChannel connect(String text) {
+        var channel = new EmbeddedChannel(new ReadGate());
+        protocol.adopt(channel, Unpooled.copiedBuffer(text, StandardCharsets.US_ASCII));
+        return channel;
+    }
+
+    private static String get(String target, String fields) {
+        return "GET " + target + " HTTP/1.1\r\nHost: h\r\n" + fields + "\r\n";
+    }
+
+    private static String received(EmbeddedChannel channel) {
+        var text = new StringBuilder();
+        for (ByteBuf bytes = channel.readOutbound(); bytes != null;
+                bytes = channel.readOutbound()) {
+            text.append(bytes.toString(StandardCharsets.US_ASCII));
+            bytes.release();
+        }
+        return text.toString();
+    }
+
+    /// Each head takes at least 100 KB, of which ten fit.
+    @Test
+    void headsCountUntilTheirResponses() {
+        for (String request : List.of(get("/", "A: " + "a".repeat(100_000) + "\r\n"),
+                get("/", "a:\r\n".repeat(900)), get("/?" + "a&".repeat(900), ""),
+                get("/", "").repeat(200))) {
+            List<EmbeddedChannel> channels = new ArrayList<>();
+            for (int i = 0; i < 20; i++) {
+                channels.add(connect(request));
+            }
+            assertTrue(memory.unread().usedBytes() > 700_000);
+            assertTrue(memory.unread().usedBytes() < 1_100_000);
+            while (!pendingExchanges.isEmpty()) {
+                respond();
+            }
+            assertTrue(received(channels.getLast()).endsWith("503 Service Unavailable"));
+            assertEquals(0, memory.unread().usedBytes());
+            channels.forEach(EmbeddedChannel::finishAndReleaseAll);
+        }
+    }
+
+    @Test
+    void aRequestHasAtMostAThousandFields() {
+        connect(get("/", "a:\r\n".repeat(999)));
+        assertEquals(1, pendingExchanges.size());
+        assertTrue(received(connect(get("/", "a:\r\n".repeat(1000)))).startsWith("HTTP/1.1 431"));
+    }
+
+    @Test
+    void aWaitingRequestIsRefusedIfItsBeginningHasNoRoom() {
+        post(BODY_BYTES, BODY_BYTES);
+        memory.unread().take(2 << 20);
+        assertEquals("", received(post(BODY_BYTES, 8000)));
+        assertTrue(received(post(BODY_BYTES, 16_000)).startsWith("HTTP/1.1 503"));
+        assertEquals(1, memory.requests().waiting());
+    }
+
+    @Test
+    void onlyPagesGiveWayWhileTheResponsesAreOverdrawn() {
+        memory.responses().take(2 << 20);
+        EmbeddedChannel page = connect(get("/", ""));
+        EmbeddedChannel change = post(1, 1);
+        pendingExchanges.forEach(exchange -> exchange.respond(200, Map.of(), new byte[5000]));
+        assertTrue(received(page).startsWith("HTTP/1.1 503"));
+        assertTrue(received(change).startsWith("HTTP/1.1 200"));
     }
 
     @Test

@@ -19,7 +19,6 @@ import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -27,9 +26,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import kv.api.spi.http.WebSocket;
+import kv.api.spi.memory.MemoryBudget;
 import kv.transport.netty.LingeringClose;
 import kv.transport.netty.ReadGate;
 import kv.transport.netty.Readiness;
+import kv.transport.netty.Trimming;
 
 /// A connection after its handshake. Its state is confined to the channel's event loop. Every write
 /// is queued on that loop, so that the order is kept even if the sender changes threads.
@@ -41,10 +42,16 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
     /// Time for the client to receive the close frame of a connection that is broken off.
     private static final long BREAK_OFF_SECONDS = 5;
 
+    /// The heap of a queued message besides its bytes.
+    private static final int MESSAGE_BYTES = 32;
+
     private final Channel channel;
     private final Messages messages;
     private final Readiness readiness;
-    private final Queue<byte[]> unread = new ArrayDeque<>();
+    private Queue<byte[]> unread = new ArrayDeque<>(0);
+    /// The frames of an incomplete message; null if there is none.
+    private ByteBuf fragments;
+    private int maxMessageBytes;
     private Consumer<byte[]> receiver;
     private boolean midMessage;
     /// Whether the client has yet to send its first message, or the rest of a later one.
@@ -57,6 +64,11 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
 
         /// Called for each complete message, and each control frame between messages.
         void arrived();
+
+        /// Counts the memory of queued messages; returns false if there is no room for more.
+        default boolean holds(long change) {
+            return true;
+        }
 
         /// Whether the receiver may get a message now; otherwise `granted` runs when it may.
         default boolean admits(int bytes, Runnable granted) {
@@ -82,27 +94,12 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
     }
 
     /// Adds the handlers to the end of the pipeline.
-    public void install(int maxMessageBytes) {
-        channel.pipeline().addLast(new WebSocket13FrameEncoder(false),
-                new WebSocket13FrameDecoder(WebSocketDecoderConfig.newBuilder()
-                        .maxFramePayloadLength(maxMessageBytes)
-                        .closeOnProtocolViolation(false).build()),
-                new Fragments(maxMessageBytes), this);
-    }
-
-    /// Joins the frames of a message.
-    private final class Fragments extends WebSocketFrameAggregator {
-
-        Fragments(int maxMessageBytes) {
-            super(maxMessageBytes);
-        }
-
-        @Override
-        protected WebSocketFrame beginAggregation(WebSocketFrame first, ByteBuf content)
-                throws Exception {
-            messageDue = true;
-            return super.beginAggregation(first, content);
-        }
+    public void install(int maxBytes) {
+        maxMessageBytes = maxBytes;
+        var decoder = new WebSocket13FrameDecoder(WebSocketDecoderConfig.newBuilder()
+                .maxFramePayloadLength(maxBytes).closeOnProtocolViolation(false).build());
+        channel.pipeline().addLast(
+                new WebSocket13FrameEncoder(false), new Trimming(decoder), decoder, this);
     }
 
     @Override
@@ -115,15 +112,40 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
             case PingWebSocketFrame ping ->
                     ctx.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
             case PongWebSocketFrame pong -> { }
-            default -> {
-                messageDue = false;
-                unread.add(ByteBufUtil.getBytes(frame.content()));
-                deliver();
-            }
+            default -> onData(frame.content(), frame.isFinalFragment());
         }
         if (!messageDue) {
             messages.arrived();
         }
+    }
+
+    /// Joins the frames of a message. Netty's aggregator would keep an object for each of them.
+    private void onData(ByteBuf data, boolean last) {
+        messageDue = !last;
+        if (data.readableBytes() + (fragments == null ? 0L : fragments.readableBytes())
+                > maxMessageBytes) {
+            breakOff(WebSocketCloseStatus.MESSAGE_TOO_BIG);
+            return;
+        }
+        if (fragments != null || !last) {
+            fragments = (fragments == null ? Unpooled.buffer(0, maxMessageBytes) : fragments)
+                    .writeBytes(data);
+        }
+        if (last) {
+            byte[] message = ByteBufUtil.getBytes(fragments == null ? data : fragments);
+            fragments = null;
+            unread.add(message);
+            if (messages.holds(heldBytes(message))) {
+                deliver();
+            } else {
+                breakOff(WebSocketCloseStatus.TRY_AGAIN_LATER);
+            }
+        }
+    }
+
+    /// The memory of a queued message. A large one has a reservation.
+    private static int heldBytes(byte[] message) {
+        return MESSAGE_BYTES + Math.min(message.length, MemoryBudget.FREE_BYTES);
     }
 
     @Override
@@ -138,6 +160,10 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
             Consumer<byte[]> once = receiver;
             receiver = null;
             byte[] message = unread.remove();
+            if (unread.isEmpty()) {
+                unread = new ArrayDeque<>(0); // a queue never shrinks
+            }
+            messages.holds(-heldBytes(message));
             messages.taken(message.length);
             once.accept(message);
         }
@@ -201,6 +227,7 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
         if (!closing) {
             closing = true;
             unread.clear();
+            fragments = null;
             channel.writeAndFlush(new CloseWebSocketFrame(status))
                     .addListener(future -> LingeringClose.of(channel));
         }

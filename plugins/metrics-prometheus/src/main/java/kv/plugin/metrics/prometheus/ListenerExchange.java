@@ -24,6 +24,8 @@ final class ListenerExchange implements HttpExchange, Executor {
 
     /// Maximum size of a request body. No handler on this port needs a larger one.
     private static final int MAX_BODY_BYTES = 64 * 1024;
+    /// The JDK keeps a buffer of twice the largest write for as long as the connection is open.
+    private static final int WRITE_BYTES = 8 * 1024;
 
     private final com.sun.net.httpserver.HttpExchange jdk;
     private byte[] body;
@@ -129,7 +131,10 @@ final class ListenerExchange implements HttpExchange, Executor {
             } else {
                 // In the JDK's API, length 0 means unknown length, and -1 means no body.
                 jdk.sendResponseHeaders(status, answer.length == 0 ? -1 : answer.length);
-                jdk.getResponseBody().write(answer);
+                for (int at = 0; at < answer.length; at += WRITE_BYTES) {
+                    jdk.getResponseBody()
+                            .write(answer, at, Math.min(WRITE_BYTES, answer.length - at));
+                }
                 // Closing reads the rest of the request first, and sends nothing if that fails.
                 jdk.getResponseBody().flush();
             }

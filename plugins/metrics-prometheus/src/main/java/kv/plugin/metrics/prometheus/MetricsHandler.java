@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPOutputStream;
 import kv.api.spi.http.HttpExchange;
@@ -27,11 +28,17 @@ final class MetricsHandler implements HttpHandler {
     private static final String CONTENT_TYPE =
             "text/plain; version=0.0.4; charset=utf-8; escaping=underscores";
 
+    /// A scrape goes on when its client has left, so the number that wait is limited.
+    private static final int MAX_SCRAPES = 256;
+
     private final Exposition exposition;
     private final Executor scrapes = WaitingThreads.executor("kvd-metrics");
     private final AtomicInteger running = new AtomicInteger();
     private final MetricRegistry.Counter answered;
     private final MetricRegistry.Counter failed;
+    private final MetricRegistry.Counter refused;
+    /// A scrape holds its text several times, so only two run at a time.
+    private final Semaphore turns = new Semaphore(2, true);
 
     MetricsHandler(Exposition exposition, MetricRegistry registry) {
         this.exposition = exposition;
@@ -39,7 +46,7 @@ final class MetricsHandler implements HttpHandler {
                 "Current number of scrapes being served.", Map.of(), running::get);
         answered = scrapes(registry, "200");
         failed = scrapes(registry, "500");
-        scrapes(registry, "503");
+        refused = scrapes(registry, "503");
     }
 
     private static MetricRegistry.Counter scrapes(MetricRegistry registry, String code) {
@@ -54,15 +61,19 @@ final class MetricsHandler implements HttpHandler {
 
     @Override
     public void handle(HttpExchange exchange) {
-        if (exchange.path().equals(PATH) || exchange.path().equals(PROXY_PATH)) {
+        if (!exchange.path().equals(PATH) && !exchange.path().equals(PROXY_PATH)) {
+            refuse(exchange, 404, "404 page not found\n");
+        } else if (running.incrementAndGet() <= MAX_SCRAPES) {
             scrapes.execute(() -> scrape(exchange));
         } else {
-            refuse(exchange, 404, "404 page not found\n");
+            running.decrementAndGet();
+            refused.increment();
+            refuse(exchange, 503, "Too many scrapes are waiting. Try again later.\n");
         }
     }
 
     private void scrape(HttpExchange exchange) {
-        running.incrementAndGet();
+        turns.acquireUninterruptibly();
         try {
             byte[] text = exposition.text().getBytes(StandardCharsets.UTF_8);
             answered.increment();
@@ -73,6 +84,7 @@ final class MetricsHandler implements HttpHandler {
             refuse(exchange, 500,
                     "An error has occurred while serving metrics:\n\n" + e + "\n");
         } finally {
+            turns.release();
             running.decrementAndGet();
         }
     }

@@ -85,7 +85,7 @@ final class Gateway implements HttpHandler {
                 case Route.OfServerStreaming<?, ?, ?> streaming ->
                         ServerStreamingCall.serve(exchange, streaming, counts);
                 case Route.OfBidirectional<?, ?, ?> both ->
-                        BidirectionalCall.serve(exchange, both, counts);
+                        BidirectionalCall.serve(exchange, both, counts, buffers.memory());
             }
         } catch (KvException refusal) {
             // The call has not begun: the method is unknown, or the headers or the body are

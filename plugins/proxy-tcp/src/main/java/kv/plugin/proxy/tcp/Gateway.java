@@ -28,14 +28,17 @@ final class Gateway implements AutoCloseable {
 
     /// The descriptors for Java itself, name lookups and the attempts at inactive endpoints.
     private static final int OWN_FILES = 64;
+    /// A tunnel has two buffers and two threads, about 40 KB together.
+    private static final long HEAP_BYTES_PER_CLIENT = 64 << 10;
 
     private final ServerSocket listener;
     private final Backends backends;
     private final Duration retryDelay;
     private final ProgramLog log;
     /// A client takes two descriptors. Without the second, a healthy endpoint would be deactivated.
-    private final Semaphore room =
-            new Semaphore(Math.max(1, (OpenFileLimit.ofProcess().limit() - OWN_FILES) / 2));
+    private final Semaphore room = new Semaphore(Math.clamp(
+            Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_CLIENT,
+            1, Math.max(1, (OpenFileLimit.ofProcess().limit() - OWN_FILES) / 2)));
     private final RefusalLog repeats = new RefusalLog(System.getLogger(Gateway.class.getName()));
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService retries = Executors.newSingleThreadScheduledExecutor(
@@ -80,7 +83,7 @@ final class Gateway implements AutoCloseable {
         String full = "the gateway is full, so new connections wait";
         if (room.availablePermits() == 0 && repeats.isNew(full)) {
             log.warn(full, "next-step",
-                    "find the client that holds them, or raise the limit for open files");
+                    "find the client that holds them, or raise the limit for open files or memory");
         }
         room.acquireUninterruptibly();
     }

@@ -3,12 +3,14 @@ package kv.plugin.protocol.gateway.call;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import java.util.Optional;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.meter.GrpcMethodMetrics;
 import kv.api.method.Route;
 import kv.api.service.RequestSink;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.OpenBody;
+import kv.api.spi.memory.MemoryBudget;
 import kv.plugin.protocol.gateway.json.JsonObjectSplitter;
 import kv.plugin.protocol.gateway.json.RequestReader;
 
@@ -28,23 +30,32 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
     private JsonObjectSplitter objects = new JsonObjectSplitter();
     /// Null while the call waits for a message of its WebSocket, or for more of its open body.
     private RequestReader requests;
+    /// The length of the text in `requests`. It needs `backlog` while the service takes no more,
+    /// because the request's own reservation ends with the first response.
+    private int textBytes;
+    private final MemoryBudget.Reservation backlog;
     private RequestSink<Q> sink;
     private boolean reading;
     private volatile boolean readAll;
 
-    private BidirectionalCall(HttpExchange exchange, Parser<Q> type, GrpcMethodMetrics counts) {
+    private BidirectionalCall(HttpExchange exchange, Parser<Q> type, GrpcMethodMetrics counts,
+            MemoryBudget memory) {
         super(exchange, counts);
         this.type = type;
         open = exchange.openBody().orElse(null);
         requests = new RequestReader(exchange.body());
+        textBytes = exchange.body().length;
+        backlog = memory.reservation(this);
     }
 
     /// Handles the requests in one body. Called on the connection's event loop.
     ///
+    /// @param memory the memory for all responses, in which a body counts that waits for them
     /// @throws KvException if the headers are malformed
     public static <Q extends MessageLite, R extends MessageLite> void serve(
-            HttpExchange exchange, Route.OfBidirectional<?, Q, R> route, GrpcMethodMetrics counts) {
-        var call = new BidirectionalCall<Q, R>(exchange, route.method().requests(), counts);
+            HttpExchange exchange, Route.OfBidirectional<?, Q, R> route, GrpcMethodMetrics counts,
+            MemoryBudget memory) {
+        var call = new BidirectionalCall<Q, R>(exchange, route.method().requests(), counts, memory);
         call.serve(() -> {
             call.sink = route.open(call, call);
             call.readOn();
@@ -63,6 +74,21 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
             readRequest();
         }
         reading = false;
+        if (requests != null && textBytes > MemoryBudget.FREE_BYTES
+                && !backlog.overdraw(textBytes)) {
+            refuse(new KvException(ErrorCode.TOO_MANY_REQUESTS));
+        }
+        if (ended()) {
+            requests = null;
+        }
+        if (requests == null && backlog.bytes() > 0) {
+            backlog.close();
+        }
+    }
+
+    @Override
+    void left() {
+        loop().execute(this::readOn);
     }
 
     private void readRequest() {
@@ -97,6 +123,7 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
 
     private void continueWith(byte[] text) {
         requests = new RequestReader(text);
+        textBytes = text.length;
         guarded(this::readOn);
     }
 

@@ -12,13 +12,21 @@ import kv.api.spi.http.WebSocket;
 
 /// Presents a WebSocket to a call as if it were a POST request. The first message is the request's
 /// body. Each line of the response is sent as one message; status and headers are dropped.
-///
-/// @param handshake the request that has opened the socket
-/// @param body the first message
-public record SocketExchange(HttpExchange handshake, WebSocket socket, byte[] body)
-        implements HttpExchange {
+public final class SocketExchange implements HttpExchange {
 
     private static final String BEARER = "Bearer";
+
+    private final HttpExchange handshake;
+    private final WebSocket socket;
+    private byte[] body;
+
+    /// @param handshake the request that has opened the socket
+    /// @param body the first message
+    public SocketExchange(HttpExchange handshake, WebSocket socket, byte[] body) {
+        this.handshake = handshake;
+        this.socket = socket;
+        this.body = body;
+    }
 
     /// Accepts a WebSocket if the request is its handshake.
     ///
@@ -26,8 +34,11 @@ public record SocketExchange(HttpExchange handshake, WebSocket socket, byte[] bo
     /// @return false if the request is not a handshake
     public static boolean open(HttpExchange request, Consumer<HttpExchange> call) {
         Optional<WebSocket> opened = request.webSocket(token(request).isPresent() ? BEARER : "");
-        opened.ifPresent(socket ->
-                socket.read(first -> call.accept(new SocketExchange(request, socket, first))));
+        opened.ifPresent(socket -> socket.read(first -> {
+            var exchange = new SocketExchange(request, socket, first);
+            call.accept(exchange);
+            exchange.body = new byte[0]; // the call has read it, and may last for days
+        }));
         return opened.isPresent();
     }
 
@@ -42,6 +53,15 @@ public record SocketExchange(HttpExchange handshake, WebSocket socket, byte[] bo
     /// Discards all further messages. An unread one would hide the pings and the end behind it.
     void ignoreMessages() {
         socket.read(bytes -> ignoreMessages());
+    }
+
+    WebSocket socket() {
+        return socket;
+    }
+
+    @Override
+    public byte[] body() {
+        return body;
     }
 
     @Override

@@ -121,7 +121,13 @@ abstract sealed class StreamingCall<R extends MessageLite> extends GatewayCall
         }
     }
 
+    /// Called on any thread when the call has ended.
+    void left() {
+        // nothing to release: only bidirectional calls keep their requests
+    }
+
     private void leave() {
+        left();
         cancel();
         Runnable action;
         synchronized (this) {

@@ -19,6 +19,15 @@ final class Abuse {
     /// empty DATA, and pings of an idle client.
     private static final int MAX_IDLE_FRAMES = 10_000;
 
+    /// Visiting this many streams counts as one frame without effect.
+    private static final int STREAMS_PER_FRAME = 16;
+    /// A client may always resize its windows this often in the interval. gRPC does so about ten
+    /// times while it measures the bandwidth.
+    private static final int PERMITTED_RESIZES = 50;
+    /// The text of a header block that HPACK's table can supply without repeating a field, twice.
+    private static final int TABLE_TEXT_BYTES = 8 * 1024;
+    /// Checking this much repeated text counts as one frame without effect.
+    private static final int TEXT_BYTES_PER_FRAME = 1024;
     /// Number of pings that may exceed the permitted rate, as in etcd's gRPC library.
     private static final int FORGIVEN_PINGS = 2;
 
@@ -50,8 +59,27 @@ final class Abuse {
 
     /// Counts a frame without effect.
     void idleFrame() throws Http2Exception {
+        idleFrames(1);
+    }
+
+    /// Counts a change of the initial window size, which visits every stream.
+    void windowsResized(int streams) throws Http2Exception {
+        idleFrames(Math.min(streams / STREAMS_PER_FRAME, MAX_IDLE_FRAMES / PERMITTED_RESIZES - 1));
+    }
+
+    /// Counts a header block that has grown by repeating the fields of HPACK's table. Huffman's
+    /// code alone never doubles a text.
+    void headersDecoded(int encodedBytes, int textBytes) throws Http2Exception {
+        long repeatedBytes = textBytes - 2L * encodedBytes - TABLE_TEXT_BYTES;
+        if (repeatedBytes > 0) {
+            idleFrames((int) (repeatedBytes / TEXT_BYTES_PER_FRAME));
+        }
+    }
+
+    private void idleFrames(int count) throws Http2Exception {
         turnPeriod();
-        if (++idleFrames > MAX_IDLE_FRAMES) {
+        idleFrames += count;
+        if (idleFrames > MAX_IDLE_FRAMES) {
             throw calm(Reason.IDLE_FRAMES, "too_many_idle_frames");
         }
     }

@@ -182,6 +182,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
+        reader.trim();
         outbound.flush();
     }
 
@@ -197,6 +198,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         stage = Stage.ENDED;
         outbound.flush();
         inbound.close();
+        reader.close(); // its bytes no longer count, and the channel stays open for a while
         Channel channel = ctx.channel();
         ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(
                 (ChannelFutureListener) sent -> LingeringClose.of(channel));
@@ -269,7 +271,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     public void tick() {
         if (stage != Stage.ENDED) {
             inbound.windows().tick();
-            watchdog.tick(this, reader.stuck(), outbound);
+            watchdog.tick(this, reader, outbound);
             flushed();
         }
     }
@@ -311,6 +313,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
     void reset(Stream stream, Http2Error error) {
         inbound.reset(stream, error);
+    }
+
+    void expire(Stream stream) {
+        inbound.expire(stream);
     }
 
     Inbound inbound() {
@@ -366,6 +372,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         inbound.close();
         outbound.close();
         reader.close();
+        watchdog.close();
         deadlines.close();
         context.fireChannelInactive();
     }

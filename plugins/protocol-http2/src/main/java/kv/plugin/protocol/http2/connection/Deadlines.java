@@ -9,9 +9,14 @@ import java.util.concurrent.TimeUnit;
 /// event loop.
 final class Deadlines {
 
+    /// A check visits every stream, so a pause of this length for each stream follows it. Otherwise
+    /// every call with a short deadline would cost as much as all streams together.
+    private static final long PAUSE_NS_PER_STREAM = 2_000;
+
     private final EventLoop loop;
     private final Inbound inbound;
     private long nextNs = Long.MAX_VALUE;
+    private long pauseEndNs = System.nanoTime();
     private ScheduledFuture<?> timer;
 
     Deadlines(EventLoop loop, Inbound inbound) {
@@ -23,8 +28,8 @@ final class Deadlines {
         if (deadlineNs < nextNs) {
             close();
             nextNs = deadlineNs;
-            timer = loop.schedule(
-                    this::check, deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+            timer = loop.schedule(this::check,
+                    Math.max(deadlineNs, pauseEndNs) - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
     }
 
@@ -40,12 +45,16 @@ final class Deadlines {
         long now = System.nanoTime();
         nextNs = Long.MAX_VALUE;
         timer = null;
-        for (Stream stream : inbound.streams()) {
+        Stream[] streams = inbound.streams();
+        pauseEndNs = now + PAUSE_NS_PER_STREAM * streams.length;
+        long earliestNs = Long.MAX_VALUE;
+        for (Stream stream : streams) {
             if (stream.deadlineNs() <= now) {
                 stream.expired();
-            } else if (stream.deadlineNs() < Long.MAX_VALUE) {
-                add(stream.deadlineNs());
+            } else {
+                earliestNs = Math.min(earliestNs, stream.deadlineNs());
             }
         }
+        add(earliestNs);
     }
 }

@@ -35,6 +35,11 @@ final class FrameDecoder {
         return block.isOpen();
     }
 
+    /// Called when the connection has ended.
+    void close() {
+        block.discard();
+    }
+
     /// Decodes one frame.
     ///
     /// @param id the stream, 0 for the connection
@@ -97,7 +102,11 @@ final class FrameDecoder {
     private void fragment(int flags, ByteBuf payload) throws Http2Exception {
         if ((flags & END_HEADERS) != 0) {
             keepBlock(0);
-            inbound.headers(blockStream, block.decode(blockStream, payload), blockEndsStream);
+            try {
+                inbound.headers(blockStream, block.decode(blockStream, payload), blockEndsStream);
+            } finally {
+                block.finish();
+            }
         } else if (!block.add(payload) || !keepBlock(block.keptBytes())) {
             throw new Abuse.Refusal(
                     Http2Error.ENHANCE_YOUR_CALM, Reason.HEADER_LIMIT, "header fields too large");

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.nio.charset.StandardCharsets;
+import kv.transport.netty.Trimming;
 
 /// Checks the connection preface, cuts the bytes that follow into frames, and passes each complete
 /// frame to the [FrameDecoder]. Confined to the connection's event loop.
@@ -119,6 +120,19 @@ final class FrameReader {
         return true;
     }
 
+    /// Called after the last read of a turn, so that an incomplete frame does not keep the whole
+    /// buffer in which it has arrived.
+    void trim() {
+        if (arrived.capacity() > HEAD_BYTES + Limits.FRAME_BYTES) {
+            arrived = Trimming.trimmed(arrived);
+        }
+    }
+
+    /// The memory of an incomplete frame.
+    int keptBytes() {
+        return arrived.capacity();
+    }
+
     /// Whether a frame or header block has been incomplete since the last call of this method.
     boolean stuck() {
         boolean stuck = !progressed && (arrived.isReadable() || decoder.inHeaderBlock());
@@ -128,6 +142,7 @@ final class FrameReader {
 
     /// Releases the buffers.
     void close() {
+        decoder.close();
         arrived.release();
         following.release();
         arrived = Unpooled.EMPTY_BUFFER;

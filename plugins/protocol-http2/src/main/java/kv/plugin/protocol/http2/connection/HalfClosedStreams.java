@@ -1,8 +1,5 @@
 package kv.plugin.protocol.http2.connection;
 
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
-
 /// The half-closed streams of one connection whose responses do not end on their own, such as
 /// watches. The client sends nothing more on them, so the server cannot tell whether it still reads
 /// the responses.
@@ -13,7 +10,7 @@ import java.util.SequencedMap;
 /// Confined to the connection's event loop.
 public final class HalfClosedStreams {
 
-    private final SequencedMap<Stream, Runnable> endings = new LinkedHashMap<>();
+    private final ShrinkingMap<Stream, Runnable> endings = new ShrinkingMap<>();
     private final int maxStreams;
 
     HalfClosedStreams(int maxStreams) {
@@ -31,7 +28,7 @@ public final class HalfClosedStreams {
     public void add(Stream stream, Runnable ending) {
         endings.put(stream, ending);
         if (endings.size() > maxStreams) {
-            endings.pollFirstEntry().getValue().run();
+            endings.removeFirst().run();
         }
     }
 

@@ -1,8 +1,5 @@
 package kv.plugin.protocol.http2.connection;
 
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
-
 /// Unary requests that are delayed because the client of their connection does not read its
 /// responses. Confined to the connection's event loop.
 final class HeldRequests {
@@ -11,7 +8,7 @@ final class HeldRequests {
     private static final int MAX_REQUESTS = 10_000;
 
     private final long maxUnsentBytes;
-    private final SequencedMap<Stream, Runnable> waiting = new LinkedHashMap<>();
+    private final ShrinkingMap<Stream, Runnable> waiting = new ShrinkingMap<>();
 
     /// @param maxUnsentBytes size of unsent responses above which requests are delayed
     HeldRequests(long maxUnsentBytes) {
@@ -44,7 +41,7 @@ final class HeldRequests {
     /// Runs delayed requests until the size of unsent responses reaches the limit again.
     void resume(Outbound outbound) {
         while (!waiting.isEmpty() && !overloaded(outbound)) {
-            waiting.pollFirstEntry().getValue().run();
+            waiting.removeFirst().run();
         }
     }
 

@@ -7,8 +7,6 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.util.AsciiString;
-import io.netty.util.collection.IntObjectHashMap;
-import io.netty.util.collection.IntObjectMap;
 import java.util.function.Predicate;
 import kv.plugin.protocol.http2.connection.Counts.Reason;
 import kv.plugin.protocol.http2.header.RequestFields;
@@ -31,7 +29,7 @@ final class Inbound {
     private final Tally unread;
     private final StreamQuota quota;
     private final ReceiveWindows windows;
-    private final IntObjectMap<Stream> streams = new IntObjectHashMap<>();
+    private final ShrinkingMap<Integer, Stream> streams = new ShrinkingMap<>();
     private final ClosedStreams closed = new ClosedStreams();
     private int newestId;
     private int lastServedId = Integer.MAX_VALUE;
@@ -43,7 +41,7 @@ final class Inbound {
         this.connection = connection;
         this.outbound = outbound;
         abuse = new Abuse(limits);
-        unread = new Tally(limits.memory().unread());
+        unread = new Tally(limits.memory().unread(), Limits.UNREAD_STEP_BYTES);
         quota = new StreamQuota(limits, port.openStreams(), account);
         windows = new ReceiveWindows(connection, port.wideWindows());
     }
@@ -77,6 +75,7 @@ final class Inbound {
         if ((id & 1) == 0) {
             throw broken("a client's stream has an odd id, not " + id);
         }
+        abuse.headersDecoded(fields.encodedBytes(), fields.textBytes());
         if (id > newestId) {
             newestId = id;
             open(id, fields, end);
@@ -107,10 +106,8 @@ final class Inbound {
         RequestHead head = fields.request();
         if (head == null) {
             refuse(id, Http2Error.PROTOCOL_ERROR, Reason.STREAM_ERROR);
-        } else if (!quota.admits(connection.peer())) {
+        } else if (!quota.admits(head, connection.peer())) {
             refuse(id, Http2Error.REFUSED_STREAM, Reason.TOO_MANY_STREAMS);
-        } else if (head.largeBytes() > 0 && unread.blocks()) {
-            refuse(id, Http2Error.ENHANCE_YOUR_CALM, Reason.REQUEST_MEMORY);
         } else {
             begin(id, head, end);
         }
@@ -123,11 +120,10 @@ final class Inbound {
             return;
         }
         Stream stream = connection.make(head);
-        stream.attach(id, streamWindow,
-                new StreamReceiveState(connection, head.largeBytes(), promised));
+        stream.attach(id, streamWindow, new StreamReceiveState(connection, head, promised));
         abuse.opened(streams.size());
         streams.put(id, stream);
-        quota.setOpenCount(streams.size());
+        quota.onOpen(head);
         stream.start(end);
     }
 
@@ -221,8 +217,10 @@ final class Inbound {
         windows.onAcknowledged();
     }
 
-    /// Applies settings in their order.
+    /// Applies settings. Only the last initial window size counts, because nothing is sent between
+    /// two settings.
     void apply(ByteBuf settings) throws Http2Exception {
+        long initialWindow = streamWindow;
         while (settings.isReadable()) {
             int setting = settings.readUnsignedShort();
             long value = settings.readUnsignedInt();
@@ -230,8 +228,12 @@ final class Inbound {
             if (setting == Http2CodecUtil.SETTINGS_HEADER_TABLE_SIZE) {
                 outbound.headers().tableBytes(value);
             } else if (setting == Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE) {
-                resizeWindows(value);
+                initialWindow = value;
             }
+        }
+        if (initialWindow != streamWindow) {
+            abuse.windowsResized(streams.size());
+            resizeWindows(initialWindow);
         }
     }
 
@@ -306,6 +308,7 @@ final class Inbound {
         Http2Error error = tooLarge ? Http2Error.FRAME_SIZE_ERROR : fault.error();
         Stream stream = streams.get(id);
         if (stream == null) {
+            abuse.idleFrame();
             refuse(id, error, tooLarge ? Reason.HEADER_LIMIT : Reason.STREAM_ERROR);
         } else {
             resetForFault(stream, error);
@@ -321,6 +324,10 @@ final class Inbound {
 
     private void refuse(int id, Http2Error error, Reason reason) {
         connection.counts().refused(reason);
+        sendReset(id, error);
+    }
+
+    private void sendReset(int id, Http2Error error) {
         closed.add(id, true);
         outbound.frame(Http2FrameTypes.RST_STREAM, 0, id, Integer.BYTES)
                 .writeInt((int) error.code());
@@ -328,11 +335,25 @@ final class Inbound {
 
     /// Resets a stream with an error code.
     void reset(Stream stream, Http2Error error) {
-        if (remove(stream.id()) != null) {
-            refuse(stream.id(), error, Reason.STREAM_ERROR);
-            stream.close(false);
-            connection.streamEnded();
+        if (abort(stream, error)) {
+            connection.counts().refused(Reason.STREAM_ERROR);
         }
+    }
+
+    /// Resets a stream whose deadline has passed.
+    void expire(Stream stream) {
+        abort(stream, Http2Error.CANCEL);
+    }
+
+    /// @return false if the stream has already ended
+    private boolean abort(Stream stream, Http2Error error) {
+        if (remove(stream.id()) == null) {
+            return false;
+        }
+        sendReset(stream.id(), error);
+        stream.close(false);
+        connection.streamEnded();
+        return true;
     }
 
     /// Removes a stream whose response is complete. If the client has not ended its request yet,
@@ -350,7 +371,9 @@ final class Inbound {
 
     private Stream remove(int id) {
         Stream removed = streams.remove(id);
-        quota.setOpenCount(streams.size());
+        if (removed != null) {
+            quota.onClose(removed.receiving().head());
+        }
         return removed;
     }
 
@@ -363,8 +386,8 @@ final class Inbound {
     void close() {
         Stream[] left = streams();
         streams.clear();
-        quota.setOpenCount(0);
         for (Stream stream : left) {
+            quota.onClose(stream.receiving().head());
             stream.close(false);
         }
         unread.add(-unread.bytes()); // an incomplete header block

@@ -30,6 +30,10 @@ public record Limits(
     /// delayed. The system's buffer takes as much again.
     static final int SOCKET_AHEAD_BYTES = 256 * 1024;
 
+    /// What a connection may hold of unread requests without counting it. Thousands of connections
+    /// may each do so.
+    static final int UNREAD_STEP_BYTES = 4 * 1024 + 1;
+
     /// Number of reads of up to 64 KiB after which the other connections have their turn.
     static final int READS_IN_TURN = 4;
 

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import kv.plugin.protocol.http2.header.Fields;
 import kv.plugin.protocol.http2.header.HeaderWriter;
+import kv.transport.netty.Trimming;
 
 /// Sends the frames of a connection. All frames of one event-loop turn are joined in one buffer,
 /// which is written and flushed once, at the end of the read or of the turn's tasks.
@@ -175,7 +176,6 @@ final class Outbound implements Runnable {
     /// Queues bytes in their stream, which takes ownership of them.
     void enqueue(Stream stream, ByteBuf piece) {
         stream.sending().add(piece);
-        queued.onStreamChange(stream.sending(), piece.readableBytes());
         list(stream);
     }
 
@@ -183,7 +183,7 @@ final class Outbound implements Runnable {
     /// Called after each change of either.
     void list(Stream stream) {
         Sending sending = stream.sending();
-        queued.onStreamChange(sending, 0);
+        queued.onStreamChange(sending);
         if (!sending.isEmpty() && sending.window() > 0 && waiting.add(stream)) {
             touch();
         }
@@ -192,9 +192,8 @@ final class Outbound implements Runnable {
     /// Discards the queued bytes of a stream.
     void discard(Stream stream) {
         waiting.onEnd(stream);
-        int bytes = stream.sending().bytes();
         stream.sending().discard();
-        queued.onStreamChange(stream.sending(), -bytes);
+        queued.onStreamChange(stream.sending());
     }
 
     /// Schedules a flush that runs after the event loop's current tasks, unless one is scheduled.
@@ -221,7 +220,7 @@ final class Outbound implements Runnable {
         flushQueued = true;
         sendWaiting();
         flushQueued = false;
-        ByteBuf full = turn;
+        ByteBuf full = turn != null && inSocket() > 0 ? Trimming.trimmed(turn) : turn;
         turn = null; // before the write, which may call this method again
         writtenBytes += full == null ? 0 : full.readableBytes();
         boolean more = !waiting.isEmpty() && window > 0 && !awaitingSocket;
@@ -271,7 +270,7 @@ final class Outbound implements Runnable {
         answered = true;
         window -= length;
         sending.move(length, out);
-        queued.onStreamChange(sending, -length);
+        queued.onStreamChange(sending);
         stream.moved(length);
         stream.sentWaiting(length);
         if (last) {

@@ -17,10 +17,8 @@ final class QueuedBytes {
     }
 
     /// Called after the queue or the window of a stream has changed.
-    ///
-    /// @param change by how many bytes the queue has grown
-    void onStreamChange(Sending sending, int change) {
-        heldBytes.add(change);
+    void onStreamChange(Sending sending) {
+        heldBytes.add(sending.heldChange());
         sendableBytes += sending.permittedChange();
     }
 

@@ -1,9 +1,7 @@
 package kv.plugin.protocol.http2.connection;
 
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.NavigableSet;
-import java.util.SequencedSet;
 import java.util.TreeSet;
 
 /// The streams of a connection that wait to send a frame. Confined to the connection's event loop.
@@ -17,7 +15,7 @@ import java.util.TreeSet;
 /// any can end.
 final class SendOrder {
 
-    private final SequencedSet<Stream> inTurn = new LinkedHashSet<>();
+    private final ShrinkingMap<Stream, Stream> inTurn = new ShrinkingMap<>();
     private final NavigableSet<Stream> byDeadline = new TreeSet<>(
             Comparator.comparingLong(Stream::deadlineNs).thenComparingInt(Stream::id));
     /// The response of `byDeadline` that goes first whenever it has bytes; null if none.
@@ -27,10 +25,15 @@ final class SendOrder {
 
     /// Adds a stream that has queued bytes. Returns false if it was waiting already.
     boolean add(Stream stream) {
-        if (inTurn.contains(stream) || byDeadline.contains(stream)) {
+        if (inTurn.get(stream) != null || byDeadline.contains(stream)) {
             return false;
         }
-        return overloaded && mayExpire(stream) ? byDeadline.add(stream) : inTurn.add(stream);
+        if (overloaded && mayExpire(stream)) {
+            byDeadline.add(stream);
+        } else {
+            inTurn.put(stream, stream);
+        }
+        return true;
     }
 
     private static boolean mayExpire(Stream stream) {
@@ -50,8 +53,8 @@ final class SendOrder {
         byDeadline.remove(stream);
         if (!overloaded && stream.deadlineNs() != Long.MAX_VALUE) {
             overloaded = true;
-            inTurn.stream().filter(SendOrder::mayExpire).forEach(byDeadline::add);
-            inTurn.removeIf(SendOrder::mayExpire);
+            inTurn.values().stream().filter(SendOrder::mayExpire).forEach(byDeadline::add);
+            byDeadline.forEach(inTurn::remove);
         }
         overloaded &= !isEmpty();
     }

@@ -9,12 +9,16 @@ import kv.plugin.protocol.http2.header.Fields;
 /// response after them. Confined to the connection's event loop.
 final class Sending {
 
+    /// The heap of a queued piece besides its bytes.
+    private static final int PIECE_BYTES = 96;
+
     /// Size of the send window in bytes. It becomes negative if the client lowers its initial
     /// window size.
     private long window;
     private Deque<ByteBuf> pieces;
     private int bytes;
     private int permittedBytes;
+    private long heldBytes;
     private boolean ends;
     private Fields trailers;
 
@@ -45,6 +49,13 @@ final class Sending {
         return permittedBytes - before;
     }
 
+    /// By how much the memory of the queue has changed since the last call.
+    long heldChange() {
+        long before = heldBytes;
+        heldBytes = pieces == null ? 0 : bytes + (long) PIECE_BYTES * pieces.size();
+        return heldBytes - before;
+    }
+
     /// Appends bytes to the queue, which takes ownership of them.
     void add(ByteBuf piece) {
         if (pieces == null) {
@@ -68,6 +79,9 @@ final class Sending {
         }
         bytes -= length;
         window -= length;
+        if (bytes == 0) {
+            discard(); // the queue itself never shrinks
+        }
     }
 
     /// Ends the response after the queued bytes.

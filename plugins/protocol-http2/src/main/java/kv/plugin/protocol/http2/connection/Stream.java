@@ -35,7 +35,6 @@ public abstract class Stream {
     final void attach(int streamId, long sendWindow, StreamReceiveState request) {
         id = streamId;
         receiving = request;
-        keep(0);
         sending = new Sending(sendWindow);
     }
 
@@ -216,6 +215,13 @@ public abstract class Stream {
     protected final void reset(Http2Error error) {
         if (!closed) {
             connection.reset(this, error);
+        }
+    }
+
+    /// Resets the stream at its deadline, unless it has ended. The client has made no error.
+    protected final void resetExpired() {
+        if (!closed) {
+            connection.expire(this);
         }
     }
 

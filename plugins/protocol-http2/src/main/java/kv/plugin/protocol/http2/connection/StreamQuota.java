@@ -1,5 +1,6 @@
 package kv.plugin.protocol.http2.connection;
 
+import kv.plugin.protocol.http2.header.RequestHead;
 import kv.transport.netty.ConnectionMemory;
 
 /// Decides whether a connection may open another stream. Confined to its event loop.
@@ -8,12 +9,16 @@ import kv.transport.netty.ConnectionMemory;
 /// are still free, so a client that leaks streams leaves half to the others. A dozen such clients
 /// leave nothing, so connections with few streams have a reserve. The rule applies to two pools:
 /// the port's fixed one, and that of the [ConnectionMemory], which shrinks as the data grows.
+///
+/// Large header fields count as further streams, by their memory.
 final class StreamQuota {
 
     /// The number of streams that a connection may always have: a call beside a watch.
     private static final int GUARANTEED_STREAMS = 2;
     /// A connection with fewer streams than this may use the port's reserve.
     private static final int RESERVE_STREAM_LIMIT = 32;
+    /// The header fields of a guaranteed stream may have this much extra memory, for a token.
+    private static final int GUARANTEED_HEAD_BYTES = 4 * 1024;
     private static final System.Logger LOG = System.getLogger(StreamQuota.class.getName());
 
     private final long maxConnectionStreams;
@@ -21,6 +26,9 @@ final class StreamQuota {
     private final PortStreams portStreams;
     private final ConnectionMemory.Account account;
     private int openCount;
+    private long headBytes;
+    /// The open streams, and those that their header fields count as.
+    private int chargedCount;
 
     /// @param portStreams the open streams of all connections
     StreamQuota(Limits limits, PortStreams portStreams, ConnectionMemory.Account account) {
@@ -30,18 +38,40 @@ final class StreamQuota {
         this.portStreams = portStreams;
     }
 
-    /// Called with the connection's number of open streams whenever it has changed.
-    void setOpenCount(int streams) {
-        portStreams.add(streams - openCount);
-        account.setStreamCount(Math.max(0, streams - GUARANTEED_STREAMS));
-        openCount = streams;
+    /// Called when a stream has begun.
+    void onOpen(RequestHead head) {
+        openCount++;
+        headBytes += head.addedBytes();
+        head.onStreamOpen();
+        charge();
+    }
+
+    /// Called when a stream has ended.
+    void onClose(RequestHead head) {
+        openCount--;
+        head.onStreamClose();
+        headBytes -= head.addedBytes();
+        charge();
+    }
+
+    private void charge() {
+        int count = count(openCount, headBytes);
+        portStreams.add(count - chargedCount);
+        account.setStreamCount(Math.max(0, count - GUARANTEED_STREAMS));
+        chargedCount = count;
+    }
+
+    private static int count(int streams, long bytes) {
+        return (int) (streams + bytes / ConnectionMemory.STREAM_BYTES);
     }
 
     /// @param peer the client's address, for the log
-    boolean admits(String peer) {
+    boolean admits(RequestHead head, String peer) {
         ConnectionMemory memory = account.memory();
-        boolean fits = fitsInto(maxPortStreams, portStreams.openCount())
-                && fitsInto(memory.streamPoolSize(), memory.streamCount());
+        int wanted = count(openCount + 1, headBytes + head.addedBytes());
+        boolean fits = openCount < GUARANTEED_STREAMS && head.addedBytes() <= GUARANTEED_HEAD_BYTES
+                || fitsInto(wanted, maxPortStreams, portStreams.openCount())
+                        && fitsInto(wanted, memory.streamPoolSize(), memory.streamCount());
         if (!fits) {
             reportRefusal(peer);
         }
@@ -53,13 +83,14 @@ final class StreamQuota {
         if (portStreams.tryLogRefusal(System.nanoTime())) {
             LOG.log(System.Logger.Level.WARNING, "refused a call of " + peer
                     + ", which has " + openCount
-                    + " open. Next: see whether it leaks streams, or give the process more memory");
+                    + " open. Next: see whether it leaks streams or sends large header fields, or"
+                    + " give the process more memory");
         }
     }
 
-    private boolean fitsInto(long poolSize, long usedCount) {
+    private boolean fitsInto(int wantedCount, long poolSize, long usedCount) {
         long free = poolSize - usedCount;
-        return openCount < GUARANTEED_STREAMS || openCount < free
-                || openCount < RESERVE_STREAM_LIMIT && free + poolSize / 2 > 0;
+        return wantedCount <= free
+                || wantedCount <= RESERVE_STREAM_LIMIT && free + poolSize / 2 > 0;
     }
 }

@@ -1,6 +1,7 @@
 package kv.plugin.protocol.http2.connection;
 
 import kv.api.spi.memory.MemoryBudget;
+import kv.plugin.protocol.http2.header.RequestHead;
 import kv.transport.netty.Tally;
 
 /// The receive side of one stream: its flow-control window and the memory of its request. Confined
@@ -11,7 +12,7 @@ import kv.transport.netty.Tally;
 public final class StreamReceiveState {
 
     private final Connection connection;
-    private final long headBytes;
+    private final RequestHead head;
     private long promisedBytes;
     /// What the window has gained or lost since the stream began.
     private int windowChange;
@@ -21,12 +22,15 @@ public final class StreamReceiveState {
     private boolean waitsForMemory;
     private boolean served;
 
-    /// @param headBytes memory of large header fields
     /// @param promisedBytes the value of `content-length`; -1 if there is none
-    StreamReceiveState(Connection connection, long headBytes, long promisedBytes) {
+    StreamReceiveState(Connection connection, RequestHead head, long promisedBytes) {
         this.connection = connection;
-        this.headBytes = headBytes;
+        this.head = head;
         this.promisedBytes = promisedBytes;
+    }
+
+    RequestHead head() {
+        return head;
     }
 
     /// The bytes of the body that `content-length` promises and that have not arrived; -1 if the
@@ -136,7 +140,7 @@ public final class StreamReceiveState {
     /// @return false if this memory has grown while the unreserved memory of all connections is
     ///     scarce
     boolean setUnreservedBytes(long bytes) {
-        long change = headBytes + bytes - unreservedBytes;
+        long change = bytes - unreservedBytes;
         unreservedBytes += change;
         Tally unread = connection.inbound().unread();
         unread.add(change);
@@ -146,6 +150,6 @@ public final class StreamReceiveState {
     /// Releases all memory.
     void close() {
         release();
-        setUnreservedBytes(-headBytes);
+        setUnreservedBytes(0);
     }
 }

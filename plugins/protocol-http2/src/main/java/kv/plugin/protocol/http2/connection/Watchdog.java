@@ -3,6 +3,8 @@ package kv.plugin.protocol.http2.connection;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import kv.plugin.protocol.http2.connection.Counts.Reason;
+import kv.transport.netty.Stall;
+import kv.transport.netty.Tally;
 
 /// Checks the time limits of one connection once a second: incomplete frames, unread responses and
 /// idle clients, which it pings. Bytes that wait for the window of their stream never end the
@@ -11,6 +13,8 @@ final class Watchdog {
 
     private final long idleS;
     private final long timeoutS;
+    /// The memory of a frame that has been incomplete for a second.
+    private final Tally stuckFrame;
     private long silentS;
     private int stuckS;
     private int stalledS;
@@ -20,6 +24,7 @@ final class Watchdog {
         boolean pings = limits.pingIdleMs() > 0 && limits.pingTimeoutMs() > 0;
         idleS = pings ? seconds(limits.pingIdleMs()) : Long.MAX_VALUE;
         timeoutS = seconds(limits.pingTimeoutMs());
+        stuckFrame = new Tally(limits.memory().unread(), Limits.UNREAD_STEP_BYTES);
     }
 
     private static long seconds(long ms) {
@@ -31,8 +36,9 @@ final class Watchdog {
         silentS = 0;
     }
 
-    void tick(Connection connection, boolean stuck, Outbound outbound) {
-        stuckS = stuck ? stuckS + 1 : 0;
+    void tick(Connection connection, FrameReader reader, Outbound outbound) {
+        stuckS = reader.stuck() ? stuckS + 1 : 0;
+        stuckFrame.add((stuckS > 0 ? reader.keptBytes() : 0) - stuckFrame.bytes());
         long taken = outbound.takenBytes();
         stalledS = outbound.unsentBytes() > 0 && taken == takenBytes ? stalledS + 1 : 0;
         for (Stream stream : connection.inbound().streams()) {
@@ -40,7 +46,7 @@ final class Watchdog {
         }
         takenBytes = taken;
         silentS++;
-        if (stuckS > Limits.HALF_FRAME_S) {
+        if (stuckS > (stuckFrame.blocks() ? Stall.LIMIT_S : Limits.HALF_FRAME_S)) {
             connection.end(Http2Error.ENHANCE_YOUR_CALM, Reason.HALF_FRAME, "incomplete frame");
         } else if (stalledS > Limits.STALLED_S) {
             connection.end(Http2Error.ENHANCE_YOUR_CALM, Reason.STALLED, "responses not taken");
@@ -49,5 +55,10 @@ final class Watchdog {
         } else if (silentS - idleS >= timeoutS) {
             connection.end(Http2Error.NO_ERROR, Reason.SILENT, "no answer to a ping");
         }
+    }
+
+    /// Called when the connection has ended.
+    void close() {
+        stuckFrame.add(-stuckFrame.bytes());
     }
 }

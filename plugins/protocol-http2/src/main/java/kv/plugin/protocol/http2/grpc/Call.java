@@ -83,7 +83,8 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
         if (encoding != null && !compresses && !encoding.contentEquals("identity")
                 && !encoding.isEmpty()) {
             throw new KvException(StatusCode.UNIMPLEMENTED,
-                    "grpc: Decompressor is not installed for grpc-encoding \"" + encoding + '"');
+                    "grpc: Decompressor is not installed for grpc-encoding "
+                            + CallStatus.quoted(encoding));
         }
     }
 
@@ -183,7 +184,7 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
         if (plain == null) {
             return false;
         }
-        reader.next();
+        reader.next(plain.length);
         counts().onMessageReceived(message.length);
         Q request = Messages.decode(method.route().method().requests(), plain);
         if (receiving().hasReservation()) {
@@ -218,9 +219,14 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
         return plain;
     }
 
-    /// Memory in bytes of a complete request that was not passed to the service yet.
-    long heldBytes() {
-        return 0;
+    /// The complete request that was not passed to the service yet; null if there is none.
+    Q heldRequest() {
+        return null;
+    }
+
+    private long heldBytes() {
+        Q held = heldRequest();
+        return held == null ? 0 : ServedMethod.neededBytes(held, reader.lastPlainBytes());
     }
 
     /// Refuses the call if the requests that have no reservation take too much memory.
@@ -325,7 +331,7 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
             return;
         }
         count(status.code());
-        reader.next();
+        reader.next(0);
         receiving().release();
         if (begun && midResponse()) {
             // A reset carries no text, so only the log can tell the reason.
@@ -360,12 +366,13 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
 
     @Override
     protected final void expired() {
-        if (isClosed()) {
-            // The client no longer waits for the part of the response that was not sent yet.
-            reset(Http2Error.CANCEL);
-            return;
+        if (begun && midResponse()) {
+            count(StatusCode.DEADLINE_EXCEEDED);
+        } else {
+            end(new CallStatus(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded", 0));
         }
-        end(new CallStatus(StatusCode.DEADLINE_EXCEEDED, "context deadline exceeded", 0));
+        // The status cannot overtake queued bytes, which the client may never read.
+        resetExpired();
         abandoned();
     }
 

@@ -1,6 +1,7 @@
 package kv.plugin.protocol.http2.grpc;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.plugin.protocol.http2.header.Fields;
@@ -29,6 +30,20 @@ record CallStatus(StatusCode code, String message, int httpStatus) implements Fi
         HEAD.writeTo(out);
         out.field("grpc-encoding", "gzip");
     };
+
+    private static final int MAX_REPEATED_CHARS = 256;
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
+    /// Quotes a header field of the client for a message.
+    static String quoted(CharSequence text) {
+        return '"' + shortened(text) + '"';
+    }
+
+    /// Shortens a header field of the client for a message, which flow control cannot hold back.
+    static String shortened(CharSequence text) {
+        return text.length() <= MAX_REPEATED_CHARS
+                ? text.toString() : text.subSequence(0, MAX_REPEATED_CHARS) + "...";
+    }
 
     /// Creates the status for an error, in the form of trailers.
     static CallStatus of(KvException refusal) {
@@ -65,7 +80,7 @@ record CallStatus(StatusCode code, String message, int httpStatus) implements Fi
             if (isPlain(octet)) {
                 encoded.append((char) octet);
             } else {
-                encoded.append('%').append("%02X".formatted(octet & 0xFF));
+                encoded.append('%').append(HEX.toHexDigits(octet));
             }
         }
         return encoded.toString();

@@ -52,16 +52,17 @@ public final class GrpcCalls {
         if (!isGrpc(head)) {
             AsciiString type = head.get(CONTENT_TYPE);
             return refused(connection, 415, new KvException(StatusCode.INVALID_ARGUMENT,
-                    "invalid gRPC request content-type \"" + (type == null ? "" : type) + '"'));
+                    "invalid gRPC request content-type "
+                            + CallStatus.quoted(type == null ? "" : type)));
         }
         if (!POST.equals(head.method())) {
             return refused(connection, 405, new KvException(StatusCode.INTERNAL,
-                    "Received a HEADERS frame with :method \"" + head.method()
-                            + "\" which should be POST"));
+                    "Received a HEADERS frame with :method " + CallStatus.quoted(head.method())
+                            + " which should be POST"));
         }
         ServedMethod<?, ?> method = methods.get(head.path());
         return method == null
-                ? refused(connection, 200, unknown(head.path().toString()))
+                ? refused(connection, 200, unknown(CallStatus.shortened(head.path())))
                 : call(method, head, connection);
     }
 

@@ -16,6 +16,7 @@ final class MessageReader {
     private long length;
     private byte[] body;
     private int bodyRead;
+    private int lastPlainBytes;
 
     MessageReader(int maxBytes) {
         this.maxBytes = maxBytes;
@@ -79,10 +80,18 @@ final class MessageReader {
     }
 
     /// Drops the current message.
-    void next() {
+    ///
+    /// @param plainBytes its length after decompression
+    void next(int plainBytes) {
+        lastPlainBytes = plainBytes;
         body = null;
         bodyRead = 0;
         prefixRead = 0;
+    }
+
+    /// The length of the last complete message, whose array the decoded request keeps.
+    int lastPlainBytes() {
+        return lastPlainBytes;
     }
 
     /// Whether the last message was compressed.

@@ -33,8 +33,8 @@ final class ServerStreamingCall<Q extends MessageLite, R extends MessageLite>
     }
 
     @Override
-    long heldBytes() {
-        return request == null ? 0 : request.getSerializedSize();
+    Q heldRequest() {
+        return request;
     }
 
     @Override

@@ -22,7 +22,7 @@ final class Timeout {
             throw malformed("transport: timeout string is too short: \"" + text + '"');
         }
         if (text.length() > MAX_LENGTH) {
-            throw malformed("transport: timeout string is too long: \"" + text + '"');
+            throw malformed("transport: timeout string is too long: " + CallStatus.quoted(text));
         }
         TimeUnit unit = unit(text);
         long amount = 0;

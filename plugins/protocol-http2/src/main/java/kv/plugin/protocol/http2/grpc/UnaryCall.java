@@ -73,8 +73,8 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     }
 
     @Override
-    long heldBytes() {
-        return waiting == null ? 0 : waiting.getSerializedSize();
+    Q heldRequest() {
+        return waiting;
     }
 
     @Override

@@ -3,6 +3,7 @@ package kv.plugin.protocol.http2.header;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 
@@ -58,22 +59,33 @@ public final class HeaderBlock {
         return fragments.readableBytes() <= maxBytes;
     }
 
+    /// Drops an incomplete block.
+    public void discard() {
+        fragments = null;
+    }
+
     /// Decodes the block, which ends with this fragment.
     ///
-    /// @return the fields; valid until the next block is decoded
+    /// @return the fields; valid until [#finish]
     /// @throws Http2Exception.StreamException if they exceed the limit
     public RequestFields decode(int streamId, ByteBuf last) throws Http2Exception {
-        if (fragments == null) {
-            decoder.decodeHeaders(streamId, last);
-        } else {
-            add(last);
-            ByteBuf whole = fragments;
-            fragments = null;
-            decoder.decodeHeaders(streamId, whole);
+        ByteBuf whole = fragments == null ? last : fragments.writeBytes(last);
+        fragments = null;
+        fields.setEncodedBytes(whole.readableBytes());
+        decoder.decodeHeaders(streamId, whole);
+        if (fields.tooMany()) {
+            throw Http2Exception.headerListSizeError(
+                    streamId, Http2Error.PROTOCOL_ERROR, true, "too many header fields");
         }
         if (LOG != null) {
             fields.print(LOG);
         }
         return fields;
+    }
+
+    /// Called when the decoded block was used or refused. Keeps it only if it is small, for the
+    /// next request to share.
+    public void finish() {
+        fields.forgetIfLarge();
     }
 }

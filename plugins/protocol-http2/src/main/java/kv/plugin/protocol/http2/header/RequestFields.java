@@ -5,6 +5,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
 import java.util.Arrays;
 import java.util.Set;
+import kv.transport.http.HttpSite;
 
 /// Receives the fields of a header block from the HPACK decoder. Each connection has one, which is
 /// reused for every block. Clients repeat the same fields, and the decoder returns the same objects
@@ -22,7 +23,14 @@ public final class RequestFields extends DefaultHttp2Headers {
             AsciiString.cached("proxy-connection"), AsciiString.cached("transfer-encoding"),
             AsciiString.cached("upgrade"));
 
-    private AsciiString[] block = new AsciiString[32];
+    private static final int USUAL_SIZE = 32;
+    private static final int MAX_KEPT_ENCODED_BYTES = 512;
+
+    private AsciiString[] block = new AsciiString[USUAL_SIZE];
+    /// The number of fields in the block, of which `block` has only those within the limit.
+    private int fieldCount;
+    private int encodedBytes;
+    private int textBytes;
     private int size;
     private int previousSize;
     private boolean repeated;
@@ -51,12 +59,18 @@ public final class RequestFields extends DefaultHttp2Headers {
         head = null;
         previousSize = size;
         size = 0;
+        fieldCount = 0;
+        textBytes = 0;
         repeated = true;
         return this;
     }
 
     @Override
     public Http2Headers add(CharSequence name, CharSequence value) {
+        textBytes += name.length() + value.length();
+        if (++fieldCount > HttpSite.MAX_HEADER_FIELDS) {
+            return this;
+        }
         if (size == block.length) {
             block = Arrays.copyOf(block, size * 2);
         }
@@ -69,6 +83,37 @@ public final class RequestFields extends DefaultHttp2Headers {
     @Override
     public int size() {
         return size / 2;
+    }
+
+    boolean tooMany() {
+        return fieldCount > HttpSite.MAX_HEADER_FIELDS;
+    }
+
+    void setEncodedBytes(int bytes) {
+        encodedBytes = bytes;
+    }
+
+    /// The length of the block as the client has sent it.
+    public int encodedBytes() {
+        return encodedBytes;
+    }
+
+    /// The length of all names and values.
+    public int textBytes() {
+        return textBytes;
+    }
+
+    /// Drops the block, unless it is a small request. A long block has fields that are not in
+    /// HPACK's table, so it cannot repeat, and would be the only holder of their memory.
+    void forgetIfLarge() {
+        if (head == null || encodedBytes > MAX_KEPT_ENCODED_BYTES || size > 2 * USUAL_SIZE) {
+            block = new AsciiString[USUAL_SIZE];
+            size = 0;
+            head = null;
+        } else if (size < previousSize) {
+            Arrays.fill(block, size, previousSize, null);
+        }
+        previous = null;
     }
 
     void print(HeaderLog log) {
@@ -120,13 +165,13 @@ public final class RequestFields extends DefaultHttp2Headers {
         return !name.isEmpty() && name.byteAt(0) == ':';
     }
 
-    /// @return false if the field is unknown or occurs twice
+    /// @return false if the field is unknown, occurs twice or has an invalid value
     private static boolean takePseudo(AsciiString[] pseudo, AsciiString name, AsciiString value) {
         for (int i = 0; i < PSEUDO.length; i++) {
             if (PSEUDO[i].equals(name)) {
                 boolean first = pseudo[i] == null;
                 pseudo[i] = value;
-                return first;
+                return first && isValue(value);
             }
         }
         return false;

@@ -2,20 +2,23 @@ package kv.plugin.protocol.http2.header;
 
 import io.netty.util.AsciiString;
 import java.util.function.BiConsumer;
+import kv.transport.http.HttpSite;
 
-/// The header fields of a request. Immutable; equal consecutive requests of a connection share one
-/// instance.
+/// The header fields of a request. Equal consecutive requests of a connection share one instance.
+/// Any thread may read the fields; the count of streams is confined to the connection's event loop.
 public final class RequestHead {
 
-    /// Size up to which the header fields do not count towards the memory limit. Most requests have
-    /// a few hundred bytes, and equal requests share their memory.
-    private static final int ORDINARY_BYTES = 4 * 1024;
+    /// The heap of the fields that counts as a part of their stream.
+    private static final int ORDINARY_BYTES = 1536;
+    /// The heap of a name or value besides its text: an object, an array and a reference.
+    private static final int STRING_BYTES = 48;
 
     private final AsciiString method;
     private final AsciiString path;
     private final AsciiString authority;
     private final AsciiString[] fields;
-    private final int largeBytes;
+    private final int extraBytes;
+    private int streamCount;
 
     /// @param pseudo the values of `:method`, `:scheme`, `:path` and `:authority`; null if missing
     /// @param fields names in lower case and values, alternating
@@ -24,16 +27,31 @@ public final class RequestHead {
         path = pseudo[2];
         authority = pseudo[3];
         this.fields = fields;
-        int bytes = path.length();
+        long bytes = heapBytes(method) + heapBytes(authority) + HttpSite.targetBytes(path);
         for (AsciiString text : fields) {
-            bytes += text.length();
+            bytes += heapBytes(text);
         }
-        largeBytes = bytes > ORDINARY_BYTES ? bytes : 0;
+        extraBytes = Math.clamp(bytes - ORDINARY_BYTES, 0, Integer.MAX_VALUE);
     }
 
-    /// Memory that the fields use if they are unusually large; otherwise 0.
-    public int largeBytes() {
-        return largeBytes;
+    /// The array may be longer than the text, and the text keeps a copy once it is read.
+    private static long heapBytes(AsciiString text) {
+        return text == null ? 0 : STRING_BYTES + text.array().length + text.length();
+    }
+
+    /// The memory, beyond that of an ordinary stream, that one more stream with these fields takes.
+    public int addedBytes() {
+        return streamCount == 0 ? extraBytes : 0;
+    }
+
+    /// Called when a stream with these fields has begun.
+    public void onStreamOpen() {
+        streamCount++;
+    }
+
+    /// Called when such a stream has ended.
+    public void onStreamClose() {
+        streamCount--;
     }
 
     /// The pseudo-header field `:method`, such as `POST`.

@@ -173,6 +173,10 @@ public final class WebStream extends Stream {
 
     /// Sends a complete response.
     void respond(int status, Map<String, String> fields, byte[] content) {
+        if (site.lacksRoom(head.method(), content.length)) {
+            refuse(503, "Service Unavailable");
+            return;
+        }
         body = Unpooled.EMPTY_BUFFER;
         receiving().release();
         sendHead(fields(status, fields), content.length == 0);
@@ -286,7 +290,7 @@ public final class WebStream extends Stream {
                 }
                 once.accept(bytes);
             }
-            if (keep(body.readableBytes() + (receiving().waitsForMemory() ? keptBytes : 0))) {
+            if (keep(body.capacity() + (receiving().waitsForMemory() ? keptBytes : 0))) {
                 giveBackWindow();
             } else {
                 refuse(503, "Service Unavailable");

@@ -7,13 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import kv.api.spi.memory.ClientMemory;
+import kv.plugin.protocol.http2.header.RequestFields;
+import kv.plugin.protocol.http2.header.RequestHead;
 import kv.transport.netty.ConnectionMemory;
 import org.junit.jupiter.api.Test;
 
 class StreamQuotaTest {
+
+    private static final RequestHead ORDINARY = head("http", "a");
 
     private final Limits limits = new Limits(0, 0, 0, 0, ClientMemory.of(1 << 20));
     private final PortStreams ofPort = new PortStreams();
@@ -33,10 +40,51 @@ class StreamQuotaTest {
 
     private static int leak(StreamQuota quota) {
         int streams = 0;
-        while (quota.admits("client")) {
-            quota.setOpenCount(++streams);
+        for (; quota.admits(ORDINARY, "client"); streams++) {
+            quota.onOpen(ORDINARY);
         }
         return streams;
+    }
+
+    private static RequestHead head(String scheme, String authority, String... more) {
+        List<String> fields = new ArrayList<>(List.of(
+                ":method", "POST", ":scheme", scheme, ":path", "/a", ":authority", authority));
+        fields.addAll(List.of(more));
+        return RequestFields.of(fields.toArray(String[]::new)).request();
+    }
+
+    private void open(int streams) {
+        var quota = connect();
+        IntStream.range(0, streams).forEach(stream -> quota.onOpen(ORDINARY));
+    }
+
+    /// Opens streams with equal fields that they do not share.
+    private int leak(Supplier<RequestHead> heads) {
+        var quota = connect();
+        List<RequestHead> opened = new ArrayList<>();
+        for (RequestHead head = heads.get(); quota.admits(head, "client"); head = heads.get()) {
+            quota.onOpen(head);
+            opened.add(head);
+        }
+        opened.forEach(quota::onClose);
+        assertEquals(0, ofPort.openCount());
+        return opened.size();
+    }
+
+    @Test
+    void headerFieldsCountByTheirMemory() {
+        leaveMemoryFor(3000); // 4.6 MB
+        String[] tiny = Collections.nCopies(1800, "a").toArray(String[]::new);
+        assertEquals(8, leak(() -> head("http", "a".repeat(100_000))));
+        assertEquals(17, leak(() -> head("http", "a", tiny)));
+        assertEquals(1001, leak(() -> head("h".repeat(100_000), "a")), "the scheme is not kept");
+    }
+
+    @Test
+    void streamsThatShareTheirFieldsCountThemOnce() {
+        leaveMemoryFor(3000);
+        RequestHead withToken = head("http", "a", "token", "t".repeat(2000));
+        assertEquals(1000, leak(() -> withToken));
     }
 
     @Test
@@ -44,7 +92,7 @@ class StreamQuotaTest {
         var first = connect();
         assertEquals(limits.portStreams() / 2, leak(first));
         assertEquals(limits.portStreams() / 4, leak(connect()));
-        first.setOpenCount(0);
+        IntStream.range(0, limits.portStreams() / 2).forEach(stream -> first.onClose(ORDINARY));
         assertEquals(limits.portStreams() / 4, ofPort.openCount());
         assertEquals(2, memory.streamRefusals().drain().count());
     }
@@ -83,9 +131,9 @@ class StreamQuotaTest {
 
     @Test
     void theConnectionWithTheMostStreamsIsClosedWhenTheMemoryShrinksClearly() {
-        connect().setOpenCount(10);
-        connect().setOpenCount(1000);
-        connect().setOpenCount(100);
+        open(10);
+        open(1000);
+        open(100);
         leaveMemoryFor(1050);
         assertTrue(channels.stream().allMatch(Channel::isOpen));
         leaveMemoryFor(300);

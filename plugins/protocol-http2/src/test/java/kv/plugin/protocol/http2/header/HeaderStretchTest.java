@@ -1,12 +1,14 @@
 package kv.plugin.protocol.http2.header;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.Http2Exception;
 import java.nio.charset.StandardCharsets;
 import kv.testing.Stretch;
+import kv.transport.http.HttpSite;
 import org.junit.jupiter.api.Test;
 
 /// Header blocks at their limit, in many small frames.
@@ -27,7 +29,11 @@ class HeaderStretchTest {
         while (encoded.readableBytes() > FRAGMENT_BYTES) {
             block.add(encoded.readSlice(FRAGMENT_BYTES));
         }
-        assertNotNull(block.decode(1, encoded).request());
+        try {
+            assertNotNull(block.decode(1, encoded).request());
+        } catch (Http2Exception.HeaderListSizeException tooMany) {
+            assertTrue(words.length / 2 > HttpSite.MAX_HEADER_FIELDS);
+        }
     }
 
     @Test

@@ -1,10 +1,12 @@
 package kv.plugin.protocol.http2.header;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.netty.util.AsciiString;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RequestFieldsTest {
@@ -26,8 +28,8 @@ class RequestFieldsTest {
         AsciiString path = AsciiString.of("/a");
         decode(path);
         RequestHead first = fields.request();
+        fields.forgetIfLarge();
         decode(path);
-
         assertSame(first, fields.request());
     }
 
@@ -42,6 +44,29 @@ class RequestFieldsTest {
         decode(path);
 
         assertEquals("/b", fields.request().path().toString());
+    }
+
+    @Test
+    void rejectsLineBreaksInEveryPseudoField() {
+        for (int value = 1; value < 8; value += 2) {
+            for (String invalid : List.of("\r", "\n", "\0")) {
+                String[] block =
+                        {":method", "GET", ":scheme", "http", ":path", "/", ":authority", "a"};
+                block[value] += invalid + "a";
+                assertNull(RequestFields.of(block).request(), block[value - 1]);
+            }
+        }
+    }
+
+    @Test
+    void keepsNoLargeRequestForTheNextOne() {
+        AsciiString path = AsciiString.of("/".repeat(5000));
+        decode(path);
+        RequestHead first = fields.request();
+        fields.setEncodedBytes(path.length());
+        fields.forgetIfLarge();
+        decode(path);
+        assertNotSame(first, fields.request());
     }
 
     @Test
