@@ -38,7 +38,7 @@ enum HeldInput {
     H1_UNREAD_PAGES(_ -> get("/metrics", "").repeat(2)),
     WEB_SOCKET_FIRST_MESSAGE(_ -> webSocket("") + message(0x81, watchJson() + " ".repeat(60_000))),
     WEB_SOCKET_HANDSHAKE(_ -> webSocket("a:\r\n".repeat(900))),
-    WEB_SOCKET_FRAGMENTS(_ -> webSocket("") + message(1, " ") + message(0, " ").repeat(550)),
+    WEB_SOCKET_FRAGMENTS(_ -> webSocket("") + message(1, " ") + message(0, " ").repeat(500)),
     METRICS_UNREAD_PAGES(_ -> get("/metrics", "A: " + "a".repeat(60_000) + "\r\n").repeat(20)),
     CONSOLE_SMALL_FIELDS(_ -> "GET / HTTP/1.1\r\nHost: localhost\r\n" + "a:b\r\n".repeat(12_000));
 
