@@ -54,6 +54,7 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         ctx = context;
+        ReadGate.of(ctx.channel()).countQueued(this::hold);
         limitReads(true);
     }
 

@@ -10,6 +10,7 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.LongPredicate;
 
 /// Pauses and resumes reading from a connection. In the pipeline it comes after TLS, if there is
 /// any, and before the handlers of the protocol. Confined to the channel's event loop.
@@ -25,6 +26,7 @@ public final class ReadGate extends ChannelInboundHandlerAdapter {
     private ChannelHandlerContext ctx;
     private final Queue<Object> waiting = new ArrayDeque<>();
     private final ReadSize readSize = new ReadSize();
+    private LongPredicate memory = change -> true;
     private boolean full;
     private boolean held;
     private boolean awaitsMemory;
@@ -87,6 +89,18 @@ public final class ReadGate extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /// Counts the queued bytes. When a client half-closes its connection, Netty reads all that it
+    /// has sent, even while the gate is held.
+    ///
+    /// @param holds takes the change in bytes; if it returns false, the connection is closed
+    public void countQueued(LongPredicate holds) {
+        memory = holds;
+    }
+
+    private static int memoryBytes(Object message) {
+        return message instanceof ByteBuf bytes ? bytes.capacity() : 0;
+    }
+
     /// Pauses reading while a request waits for memory. What was already read is passed on.
     public void awaitMemory(boolean waits) {
         awaitsMemory = waits;
@@ -97,6 +111,9 @@ public final class ReadGate extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         if (held) {
             waiting.add(message);
+            if (!memory.test(memoryBytes(message))) {
+                ctx.close();
+            }
         } else {
             ctx.fireChannelRead(message);
         }
@@ -110,6 +127,7 @@ public final class ReadGate extends ChannelInboundHandlerAdapter {
         }
         releasing = true;
         while (!held && !waiting.isEmpty()) {
+            memory.test(-memoryBytes(waiting.element()));
             ctx.fireChannelRead(waiting.remove());
         }
         releasing = false;

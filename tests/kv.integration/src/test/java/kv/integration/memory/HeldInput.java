@@ -34,6 +34,8 @@ enum HeldInput {
     H1_TRAILERS(_ -> "POST / HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n"
             + "a:\r\n".repeat(900)),
     H1_PIPELINE(_ -> post("/v3/watch", watchJson()) + get("/", "").repeat(2000)),
+    H1_PIPELINE_AFTER_A_LARGE_REQUEST(_ -> post("/version", large())
+            + post("/v3/watch", watchJson()) + get("/", "").repeat(2000)),
     H1_WAITING_BODY(_ -> post("/v3/kv/put", large() + large()).substring(0, 100_000)),
     H1_UNREAD_PAGES(_ -> get("/metrics", "").repeat(2)),
     WEB_SOCKET_FIRST_MESSAGE(_ -> webSocket("") + message(0x81, watchJson() + " ".repeat(60_000))),
