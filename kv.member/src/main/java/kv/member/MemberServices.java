@@ -457,7 +457,8 @@ public final class MemberServices {
         return new MemberCluster(context, reconfiguration, promotion, new MemberCluster.Rules(
                 config.cluster().strictReconfigCheck(), rules,
                 new LearnerLimit(config.limits().maxLearners()),
-                new PeerUrlSchemeCheck(world.network()::dials, survey::programMix),
+                new PeerUrlSchemeCheck(world.network()::dials, survey::programMix,
+                        survey::mayHaveEtcdBefore),
                 world.clock()));
     }
 

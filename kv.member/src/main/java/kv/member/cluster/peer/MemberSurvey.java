@@ -16,6 +16,7 @@ import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.MemberPrograms;
 import kv.member.cluster.Membership;
 import kv.member.cluster.version.EntryFields;
+import kv.member.cluster.version.EtcdRelease;
 import kv.member.cluster.version.LeaderPreference;
 import kv.member.cluster.version.ReportedProgram;
 import kv.member.cluster.version.ReportedPrograms;
@@ -183,6 +184,12 @@ public final class MemberSurvey {
     public Optional<PeerVersion> oldestVersion() {
         return ClusterVersions.decided(membership.get().version())
                 .or(() -> programs().lowestVersion());
+    }
+
+    /// Whether a member may run etcd before this release.
+    public boolean mayHaveEtcdBefore(EtcdRelease first) {
+        return oldestVersion().filter(oldest -> oldest.compareTo(first.version()) > 0).isEmpty()
+                && programs().mayHaveEtcdBefore(first);
     }
 
     /// Whether all members run kvd, some run etcd, or that is unknown. A response of kvd counts

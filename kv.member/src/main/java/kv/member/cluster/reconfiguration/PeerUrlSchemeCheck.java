@@ -7,14 +7,21 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.member.cluster.MemberPrograms;
+import kv.member.cluster.version.EtcdRelease;
 import kv.net.Url;
 
-/// Decides whether peer URLs with the scheme of a transport plugin may be proposed. The apply loop
+/// Decides whether peer URLs of a transport plugin or a Unix socket may be proposed. The apply loop
 /// accepts any scheme, because its result must not depend on a member's plugins. Any thread.
 ///
 /// @param canDial whether this member has a transport for a scheme
 /// @param programs returns whether all members run kvd
-public record PeerUrlSchemeCheck(Predicate<String> canDial, Supplier<MemberPrograms> programs) {
+/// @param mayHaveEtcdBefore whether a member may run etcd before a release
+public record PeerUrlSchemeCheck(Predicate<String> canDial, Supplier<MemberPrograms> programs,
+        Predicate<EtcdRelease> mayHaveEtcdBefore) {
+
+    /// Earlier releases panic at the URL of a Unix socket, unless it has the form `host:port`.
+    private static final EtcdRelease FIRST_WITH_SOCKET_PATHS =
+            EtcdRelease.parse("3.5.13").orElseThrow();
 
     /// Checks the URLs of a new or changed member.
     ///
@@ -34,6 +41,18 @@ public record PeerUrlSchemeCheck(Predicate<String> canDial, Supplier<MemberProgr
                     + " URL with " + schemes.getFirst() + "://; try again when all members run kvd"
                     + " and are connected");
         }
+        if (urls.stream().anyMatch(PeerUrlSchemeCheck::isSocketPath)
+                && mayHaveEtcdBefore.test(FIRST_WITH_SOCKET_PATHS)) {
+            throw new KvException(StatusCode.FAILED_PRECONDITION, "etcd before "
+                    + FIRST_WITH_SOCKET_PATHS + " cannot run beside a peer URL of a Unix socket,"
+                    + " unless it has the form unix://name:number; try again when all members run"
+                    + " a later release or kvd, and are connected");
+        }
+    }
+
+    private static boolean isSocketPath(String text) {
+        Url url = Url.parse(text);
+        return url.isUnix() && !(url.path().isEmpty() && url.authority().matches("[^:]*:[0-9]+"));
     }
 
     private static List<String> pluginSchemes(List<String> urls) {

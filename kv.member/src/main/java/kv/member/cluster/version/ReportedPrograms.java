@@ -32,6 +32,13 @@ public record ReportedPrograms(Map<Long, ReportedProgram> byMemberId, boolean al
         return allResponded && etcdReleases().isEmpty();
     }
 
+    /// Whether a member runs etcd before this release, or has not responded.
+    public boolean mayHaveEtcdBefore(EtcdRelease first) {
+        return !allResponded || etcdReleases().stream().anyMatch(release ->
+                release.version().equals(first.version()) ? release.patch() < first.patch()
+                        : release.version().compareTo(first.version()) < 0);
+    }
+
     /// Whether all members have responded, and those that run kvd have at least this level.
     public boolean allHaveLevel(int level) {
         return allResponded && !anyBelowLevel(level);
