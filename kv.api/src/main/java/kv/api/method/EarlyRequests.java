@@ -13,6 +13,8 @@ final class EarlyRequests<Q extends MessageLite> implements RequestSink<Q> {
     /// Maximum size of the buffered requests in bytes. Above it, the protocol stops reading
     /// requests from the connection.
     private static final int MAX_BYTES = 64 * 1024;
+    /// The heap of a request besides its encoded fields.
+    private static final int REQUEST_BYTES = 64;
 
     private final ArrayDeque<Q> waiting = new ArrayDeque<>(0);
     private int waitingBytes;
@@ -40,7 +42,7 @@ final class EarlyRequests<Q extends MessageLite> implements RequestSink<Q> {
     public void next(Q request) {
         if (service == null) {
             waiting.add(request);
-            waitingBytes += request.getSerializedSize();
+            waitingBytes += REQUEST_BYTES + request.getSerializedSize();
         } else {
             service.next(request);
         }

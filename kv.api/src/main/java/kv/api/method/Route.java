@@ -93,6 +93,7 @@ public sealed interface Route<Q extends MessageLite, R extends MessageLite> {
                     stream.received().accept(request);
                     return request;
                 }, method.target().open(service, stream.call(), stream.reply())));
+                call.onAdmitted();
             }, reply::fail);
             return new GatedRequestSink<>(gate::clean, early.sink());
         }

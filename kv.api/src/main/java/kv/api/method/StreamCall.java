@@ -13,4 +13,11 @@ public interface StreamCall extends CallContext {
     /// Runs `action` once when the call has ended for any reason. The route sets at most one
     /// action, before it calls the service.
     void onEnd(Runnable action);
+
+    /// Called when the service of a bidirectional call has been opened, possibly within
+    /// [Route.OfBidirectional#open]. Until then, a protocol should leave the requests in its own
+    /// buffers, because their memory counts there.
+    default void onAdmitted() {
+        // nothing to do for a caller that lets the route buffer its requests
+    }
 }

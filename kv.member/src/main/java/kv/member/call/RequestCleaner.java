@@ -123,8 +123,12 @@ final class RequestCleaner {
                 if (unknown.hasField(field.getNumber())) {
                     throw wrongWireType(field, unknown.getField(field.getNumber()));
                 }
+                // Reading an enum would create a descriptor for each unknown value.
+                if (field.getJavaType() != FieldDescriptor.JavaType.ENUM
+                        && (field.isRepeated() || message.hasField(field))) {
+                    requireWellFormed(message.getField(field));
+                }
             }
-            message.getAllFields().values().forEach(RequestCleaner::requireWellFormed);
         } else if (value instanceof List<?> elements) {
             elements.forEach(RequestCleaner::requireWellFormed);
         } else if (value instanceof String text && TextFileReader.hasInvalidBytes(text)) {

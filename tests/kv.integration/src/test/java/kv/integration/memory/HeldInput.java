@@ -22,6 +22,9 @@ enum HeldInput {
     H2_INCOMPLETE_FRAME(_ -> http2(ignoredFrames(), frame(0x77, 0, 0, "ab").substring(0, 10))),
     H2_INCOMPLETE_MESSAGES(_ -> http2(streams(32,
             id -> watch(id, "") + frame(0, 0, id, "\0" + number(4096, 4) + "a".repeat(4000))))),
+    /// The request consists of tiny groups, and its call waits for the end of the stream.
+    H2_UNKNOWN_FIELDS(_ -> http2(call(1, "KV/RangeStream", ""),
+            frame(0, 0, 1, "\0" + number(1900, 4) + "{\b\1|".repeat(475)))),
     H2_UNREAD_PAGES(_ -> http2(frame(4, 0, 0, "\0\4\0\0\0\0"),
             streams(2, id -> headers(id, 1, "\202\206" + field(":path", "/metrics"))))),
     H1_FIELD_OF_A_FINISHED_REQUEST(_ -> get("/version", "A: " + large() + "\r\n")),

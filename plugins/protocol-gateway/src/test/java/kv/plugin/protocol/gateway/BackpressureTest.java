@@ -4,21 +4,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.MessageLite;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
+import kv.api.KvException;
 import kv.api.method.Dispatcher;
 import kv.api.pb.etcdserverpb.WatchRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
+import kv.api.service.CallContext;
+import kv.api.service.CallGate;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.api.spi.http.OpenBody;
 import kv.api.spi.memory.ClientMemory;
+import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +33,8 @@ class BackpressureTest {
     private int requests;
     private int resumed;
     private OpenBody open;
+    private CallGate gate = CallGate.OPEN;
+    private final MemoryBudget memory = ClientMemory.small().responses();
 
     /// Sends requests to a watch service that accepts another one only while the client reads its
     /// responses.
@@ -54,8 +61,9 @@ class BackpressureTest {
         };
         var client = new SlowClient("/v3/watch", body);
         client.open = open;
-        new Gateway(new Dispatcher(Services.none().with(WatchService.class, service)),
-                ClientMemory.small().responses(), MetricRegistry.none()).handle(client);
+        Services services =
+                Services.none().with(WatchService.class, service).with(CallGate.class, gate);
+        new Gateway(new Dispatcher(services), memory, MetricRegistry.none()).handle(client);
         return client;
     }
 
@@ -75,6 +83,35 @@ class BackpressureTest {
         assertEquals(1, requests);
         client.catchUp();
         assertEquals(2, requests);
+    }
+
+    @Test
+    void countsTheBodyWhileTheStreamWaitsForItsLogin() {
+        Queue<Runnable> logins = new ArrayDeque<>();
+        gate = new CallGate() {
+            @Override
+            public void begin(CallContext call, Runnable serve, Consumer<KvException> refuse) {
+                logins.add(serve);
+            }
+
+            @Override
+            public void admit(CallContext call, MessageLite request) {
+                // every caller may do everything
+            }
+
+            @Override
+            public Runnable admitStream(
+                    CallContext call, String method, Consumer<KvException> revoked) {
+                return () -> { };
+            }
+        };
+        String body = "{\"create_request\":{\"key\":\"" + "a".repeat(8_000) + "\"}}";
+        SlowClient client = watch(body);
+        assertEquals(body.length(), memory.usedBytes());
+        logins.remove().run();
+        client.catchUp();
+        assertEquals(1, requests);
+        assertEquals(0, memory.usedBytes());
     }
 
     @Test

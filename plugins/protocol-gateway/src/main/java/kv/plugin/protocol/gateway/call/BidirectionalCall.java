@@ -35,6 +35,7 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
     private int textBytes;
     private final MemoryBudget.Reservation backlog;
     private RequestSink<Q> sink;
+    private boolean admitted;
     private boolean reading;
     private volatile boolean readAll;
 
@@ -62,6 +63,14 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
         });
     }
 
+    @Override
+    public void onAdmitted() {
+        admitted = true;
+        if (sink != null) {
+            guarded(this::readOn);
+        }
+    }
+
     /// Passes requests to the service while it accepts more. Runs on the event loop. The method is
     /// reentrant: the service may respond while it handles a request, which calls this method
     /// again.
@@ -70,7 +79,7 @@ public final class BidirectionalCall<Q extends MessageLite, R extends MessageLit
             return;
         }
         reading = true;
-        while (!readAll && requests != null && !ended() && sink.takesMore()) {
+        while (admitted && !readAll && requests != null && !ended() && sink.takesMore()) {
             readRequest();
         }
         reading = false;

@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.method.ElementLimit;
 
 /// Reads the JSON objects of one request body as messages. White space between the objects is
 /// optional. Not thread-safe.
@@ -42,6 +43,8 @@ public final class RequestReader {
     private final JsonReader json;
     private final boolean marked;
     private boolean begun;
+    /// Counts the elements of the message that is being read.
+    private ElementLimit elements;
 
     /// @param body the request body, JSON in UTF-8
     public RequestReader(byte[] body) {
@@ -75,7 +78,9 @@ public final class RequestReader {
             if (firstToken() == JsonToken.END_DOCUMENT) {
                 return Optional.empty();
             }
-            Message.Builder message = ((Message) empty(type)).newBuilderForType();
+            Message empty = (Message) empty(type);
+            Message.Builder message = empty.newBuilderForType();
+            elements = new ElementLimit(empty.getClass());
             fill(message, 0);
             @SuppressWarnings("unchecked") // the builder of the message type returns that type
             M read = (M) message.build();
@@ -169,6 +174,7 @@ public final class RequestReader {
         expect(JsonToken.BEGIN_ARRAY);
         json.beginArray();
         while (json.hasNext()) {
+            elements.add(1);
             value(message, field, depth)
                     .ifPresent(value -> message.addRepeatedField(field, value));
         }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.method.ElementLimit;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
@@ -44,6 +45,13 @@ class RequestReaderTest {
     @SuppressWarnings("unchecked") // all parsers read messages
     private static Parser<MessageLite> cast(Parser<?> type) {
         return (Parser<MessageLite>) type;
+    }
+
+    @Test
+    void limitsTheElementsOfARequest() {
+        String json = "{\"compare\":[" + "{},".repeat((int) ElementLimit.MAX_ELEMENTS) + "{}]}";
+        assertEquals("etcdserver: too many operations in txn request",
+                refusal(TxnRequest.parser(), json));
     }
 
     @Test

@@ -15,6 +15,7 @@ final class BidirectionalCall<Q extends MessageLite, R extends MessageLite>
 
     private final Route.OfBidirectional<?, Q, R> route;
     private RequestSink<Q> sink;
+    private boolean admitted;
     private boolean readScheduled;
 
     BidirectionalCall(Connection connection, RequestHead head, ServedMethod<Q, R> method,
@@ -29,14 +30,20 @@ final class BidirectionalCall<Q extends MessageLite, R extends MessageLite>
     }
 
     @Override
-    void request(Q request) {
+    public void onAdmitted() {
+        admitted = true;
+        sent();
+    }
+
+    @Override
+    void request(Q request, byte[] encoded) {
         sink.next(request);
         receiving().release();
     }
 
     @Override
     boolean takesRequests() {
-        return sink.takesMore();
+        return admitted && sink.takesMore();
     }
 
     @Override

@@ -34,6 +34,8 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
     private static final AsciiString TIMEOUT = AsciiString.cached("grpc-timeout");
     private static final AsciiString ENCODING = AsciiString.cached("grpc-encoding");
     private static final int PREFIX_BYTES = 5;
+    /// A small request needs a reservation too, if its operations make it larger than this.
+    private static final int MAX_UNRESERVED_BYTES = 4 * MemoryBudget.FREE_BYTES;
 
     private final ServedMethod<Q, R> method;
     private final RequestHead head;
@@ -108,7 +110,9 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
     }
 
     /// Called for each request message.
-    abstract void request(Q request);
+    ///
+    /// @param encoded what a call keeps if the request must wait, because its size is known
+    abstract void request(Q request, byte[] encoded);
 
     /// Called when the client has half-closed the stream.
     abstract void requestsEnded();
@@ -184,14 +188,22 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
         if (plain == null) {
             return false;
         }
-        reader.next(plain.length);
-        counts().onMessageReceived(message.length);
-        Q request = Messages.decode(method.route().method().requests(), plain);
-        if (receiving().hasReservation()) {
-            receiving().resize(ServedMethod.neededBytes(request, plain.length));
+        Q request = decode(plain);
+        long neededBytes = ServedMethod.neededBytes(request, plain.length);
+        if (neededBytes > MAX_UNRESERVED_BYTES && !receiving().reserve(neededBytes, this::readOn)) {
+            return false;
         }
-        request(request);
+        reader.next();
+        counts().onMessageReceived(message.length);
+        if (receiving().hasReservation()) {
+            receiving().resize(neededBytes);
+        }
+        request(request, plain);
         return true;
+    }
+
+    final Q decode(byte[] encoded) {
+        return Messages.decode(method.route().method().requests(), encoded);
     }
 
     /// Reserves memory for the current request. A compressed one may have any size.
@@ -219,14 +231,9 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
         return plain;
     }
 
-    /// The complete request that was not passed to the service yet; null if there is none.
-    Q heldRequest() {
-        return null;
-    }
-
-    private long heldBytes() {
-        Q held = heldRequest();
-        return held == null ? 0 : ServedMethod.neededBytes(held, reader.lastPlainBytes());
+    /// Memory in bytes of a complete request that was not passed to the service yet.
+    long heldBytes() {
+        return 0;
     }
 
     /// Refuses the call if the requests that have no reservation take too much memory.
@@ -331,7 +338,7 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
             return;
         }
         count(status.code());
-        reader.next(0);
+        reader.next();
         receiving().release();
         if (begun && midResponse()) {
             // A reset carries no text, so only the log can tell the reason.

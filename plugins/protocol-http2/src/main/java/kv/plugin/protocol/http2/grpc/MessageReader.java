@@ -16,7 +16,6 @@ final class MessageReader {
     private long length;
     private byte[] body;
     private int bodyRead;
-    private int lastPlainBytes;
 
     MessageReader(int maxBytes) {
         this.maxBytes = maxBytes;
@@ -80,18 +79,10 @@ final class MessageReader {
     }
 
     /// Drops the current message.
-    ///
-    /// @param plainBytes its length after decompression
-    void next(int plainBytes) {
-        lastPlainBytes = plainBytes;
+    void next() {
         body = null;
         bodyRead = 0;
         prefixRead = 0;
-    }
-
-    /// The length of the last complete message, whose array the decoded request keeps.
-    int lastPlainBytes() {
-        return lastPlainBytes;
     }
 
     /// Whether the last message was compressed.

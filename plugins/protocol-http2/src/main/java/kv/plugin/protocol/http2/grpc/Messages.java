@@ -12,15 +12,13 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.method.ElementLimit;
+import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.service.EncodedMessage;
 import kv.api.spi.memory.MemoryBudget;
 
 /// Encodes and decodes messages. A response is a [MessageLite] or an [EncodedMessage].
 final class Messages {
-
-    /// Nesting limit of messages: 128 nested transactions and the operations of the innermost one.
-    /// The log nests them one level deeper.
-    private static final int MAX_DEPTH = 260;
 
     private Messages() {
     }
@@ -29,10 +27,10 @@ final class Messages {
     /// elsewhere.
     ///
     /// @throws KvException `Internal`, with the text of etcd's gRPC library, or the refusal of
-    ///     [UnknownFieldLimit]
+    ///     [FieldLimits]
     static <M extends MessageLite> M decode(Parser<M> parser, byte[] bytes) {
         try {
-            return UnknownFieldLimit.canBeExceededBy(bytes)
+            return bytes.length > FieldLimits.SAFE_BYTES
                     ? parseLarge(parser, bytes) : parse(parser, bytes);
         } catch (IOException e) {
             String detail = e.getMessage().contains("UTF-8")
@@ -43,15 +41,20 @@ final class Messages {
         }
     }
 
-    /// Skips unknown fields at first. If the result has the size of the request, there were none.
+    /// [FieldLimits] needs protobuf's descriptors, which take long to load. So a request that
+    /// cannot have too many elements is first decoded without its unknown fields. If the result
+    /// has the size of the request, there were none.
     @SuppressWarnings("unchecked") // all requests are generated messages
     private static <M extends MessageLite> M parseLarge(Parser<M> parser, byte[] bytes)
             throws IOException {
-        Message known = parse(DiscardUnknownFieldsParser.wrap((Parser<Message>) parser), bytes);
-        if (known.getSerializedSize() == bytes.length) {
-            return (M) known;
+        Parser<Message> messages = (Parser<Message>) parser;
+        if (bytes.length <= ElementLimit.MAX_ELEMENTS || parser == PutRequest.parser()) {
+            Message known = parse(DiscardUnknownFieldsParser.wrap(messages), bytes);
+            if (known.getSerializedSize() == bytes.length) {
+                return (M) known;
+            }
         }
-        UnknownFieldLimit.check(known.getDescriptorForType(), bytes);
+        FieldLimits.check(messages.parseFrom(new byte[0]), bytes);
         return parse(parser, bytes);
     }
 
@@ -59,7 +62,7 @@ final class Messages {
             throws InvalidProtocolBufferException {
         CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
         in.enableAliasing(true);
-        in.setRecursionLimit(MAX_DEPTH);
+        in.setRecursionLimit(FieldLimits.MAX_DEPTH);
         M message = parser.parseFrom(in);
         in.checkLastTagWas(0);
         return message;

@@ -15,7 +15,7 @@ final class ServerStreamingCall<Q extends MessageLite, R extends MessageLite>
     private static final String VIOLATION = "cardinality violation: received ";
 
     private final Route.OfServerStreaming<?, Q, R> route;
-    private Q request;
+    private byte[] request;
 
     ServerStreamingCall(Connection connection, RequestHead head, ServedMethod<Q, R> method,
             Route.OfServerStreaming<?, Q, R> route) {
@@ -24,17 +24,17 @@ final class ServerStreamingCall<Q extends MessageLite, R extends MessageLite>
     }
 
     @Override
-    void request(Q message) {
+    void request(Q message, byte[] encoded) {
         if (request != null) {
             throw new KvException(StatusCode.INTERNAL, VIOLATION
                     + "multiple request messages for non-client-streaming RPC");
         }
-        request = message;
+        request = encoded;
     }
 
     @Override
-    Q heldRequest() {
-        return request;
+    long heldBytes() {
+        return request == null ? 0 : request.length;
     }
 
     @Override
@@ -46,7 +46,7 @@ final class ServerStreamingCall<Q extends MessageLite, R extends MessageLite>
             throw new KvException(StatusCode.INTERNAL, VIOLATION
                     + "no request message from non-client-streaming RPC");
         }
-        Q message = request;
+        Q message = decode(request);
         request = null;
         receiving().onServed();
         route.call(this, message, this);

@@ -25,7 +25,7 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     private final Route.OfUnary<?, Q, R> route;
     private boolean served;
     /// The request while it is queued because the connection is overloaded; otherwise null.
-    private Q waiting;
+    private byte[] waiting;
     /// Counts the queued bytes of a response that is sent in parts; otherwise null.
     private volatile Readiness backlog;
     /// Number of bytes of such a response that were not queued yet.
@@ -43,14 +43,14 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     }
 
     @Override
-    void request(Q request) {
+    void request(Q request, byte[] encoded) {
         served = true;
         if (!connection().overloaded()) {
             receiving().onServed();
             route.call(this, request, this);
             return;
         }
-        waiting = request;
+        waiting = encoded;
         if (!connection().hold(this, this::callLate)) {
             throw new KvException(StatusCode.RESOURCE_EXHAUSTED,
                     "too many requests are waiting because the client does not read its responses");
@@ -58,7 +58,7 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     }
 
     private void callLate() {
-        Q request = waiting;
+        byte[] request = waiting;
         waiting = null;
         if (request == null || isClosed()) {
             return;
@@ -66,15 +66,15 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
         checkMemory();
         receiving().onServed();
         try {
-            route.call(this, request, this);
+            route.call(this, decode(request), this);
         } catch (RuntimeException e) {
             fail(e);
         }
     }
 
     @Override
-    Q heldRequest() {
-        return waiting;
+    long heldBytes() {
+        return waiting == null ? 0 : waiting.length;
     }
 
     @Override

@@ -3,12 +3,21 @@ package kv.plugin.protocol.http2.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import java.util.Collections;
+import java.util.Optional;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.method.ElementLimit;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
+import kv.api.pb.etcdserverpb.Compare;
+import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.etcdserverpb.WatchCreateRequest;
+import kv.api.pb.etcdserverpb.WatchRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +45,7 @@ class MessagesTest {
     /// A proxy forwards them.
     @Test
     void keepsUnknownFieldsUpToTheLimit() {
-        TxnRequest txn = withUnknownFields(UnknownFieldLimit.MAX_FIELDS, false);
+        TxnRequest txn = withUnknownFields(FieldLimits.MAX_UNKNOWN_FIELDS, false);
 
         assertEquals(txn, Messages.decode(TxnRequest.parser(), txn.toByteArray()));
     }
@@ -44,7 +53,7 @@ class MessagesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void refusesMoreUnknownFields(boolean inGroup) {
-        byte[] txn = withUnknownFields(UnknownFieldLimit.MAX_FIELDS + 1, inGroup).toByteArray();
+        byte[] txn = withUnknownFields(FieldLimits.MAX_UNKNOWN_FIELDS + 1, inGroup).toByteArray();
 
         var refusal = assertThrows(KvException.class,
                 () -> Messages.decode(TxnRequest.parser(), txn));
@@ -62,6 +71,29 @@ class MessagesTest {
         txn.addFailureBuilder().getRequestPutBuilder().setLease(1)
                 .setUnknownFields(inGroup ? group : fields.build());
         return txn.build();
+    }
+
+    @Test
+    void limitsTheElementsOfAllListsTogether() {
+        int most = (int) ElementLimit.MAX_ELEMENTS;
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        txn.addFailureBuilder().getRequestTxnBuilder()
+                .addAllCompare(Collections.nCopies(most - 1, Compare.getDefaultInstance()));
+        assertEquals(most - 1, Messages.decode(TxnRequest.parser(), txn.build().toByteArray())
+                .getFailure(0).getRequestTxn().getCompareCount());
+
+        assertRefused(ErrorCode.TOO_MANY_OPS,
+                txn.addSuccess(RequestOp.getDefaultInstance()).build());
+        assertRefused(ErrorCode.REQUEST_TOO_LARGE, MemberAddRequest.newBuilder()
+                .addAllPeerURLs(Collections.nCopies(most + 1, "a")).build());
+        assertRefused(ErrorCode.REQUEST_TOO_LARGE, WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .addAllFiltersValue(Collections.nCopies(most + 1, 1))).build());
+    }
+
+    private static void assertRefused(ErrorCode code, Message request) {
+        assertEquals(Optional.of(code), assertThrows(KvException.class,
+                () -> Messages.decode(request.getParserForType(), request.toByteArray())).code());
     }
 
     @Test
