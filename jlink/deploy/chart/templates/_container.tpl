@@ -1,6 +1,7 @@
 {{/* What the pods of members and of hooks have in common. */}}
 {{- define "kvd.pod" -}}
-{{- if not (or .Values.valuesVersion .Values.snapshot (.Values.auth).rootPasswordKey) }}
+{{- /* allowUnreadyVoters is as old as the contexts, so it shows that a user has cleared them. */}}
+{{- if not (or (.Values.securityContext).capabilities (hasKey .Values "allowUnreadyVoters")) }}
   {{- fail (print "the reused values are from kvd 0.4.0 or earlier, and lack the security"
       " contexts: upgrade once with --reset-then-reuse-values") }}
 {{- end -}}

@@ -294,6 +294,14 @@ class ChartIT {
         assertTrue(output.contains("upgrade once with --reset-then-reuse-values"), output);
     }
 
+    /// Helm takes a key whose entries are all commented out as null.
+    @Test
+    void acceptsClearedSections() throws IOException {
+        assertEquals(RenderedChart.render("image=kvd,securityContext=null").statefulSet(),
+                RenderedChart.render("image=kvd,securityContext=null,auth=null,snapshot=null")
+                        .statefulSet());
+    }
+
     @Test
     void theManualsPluginIsThereBeforeTheRestore(@TempDir Path directory) throws IOException {
         Path values = Files.writeString(directory.resolve("values.yaml"),
