@@ -102,6 +102,9 @@
             <KVD_JVM_OPTS>${kvd.test.server}</KVD_JVM_OPTS>
             <KVSH_JVM_OPTS>${kvd.test.compiler}</KVSH_JVM_OPTS>
           </environmentVariables>
+          <systemPropertyVariables>
+            <kvd.version>${project.version}</kvd.version>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

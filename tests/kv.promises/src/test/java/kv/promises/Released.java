@@ -77,12 +77,15 @@ final class Released {
                 + String.join("\n", found) + "\n");
     }
 
-    /// The jar of a dependency of this module, such as `kv.raft`.
+    /// The jar of a dependency of this module, such as `kv.raft`. If Maven has stopped before the
+    /// phase `package`, as in `.ci/long`, the class path has the folder beside that jar.
     static Path onClassPath(String artifact) {
+        String built = artifact + "-" + System.getProperty("kvd.version") + ".jar";
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
+                .map(entry -> Files.isDirectory(entry) ? entry.resolveSibling(built) : entry)
                 .filter(jar -> jar.getFileName().toString().startsWith(artifact + "-"))
-                .findFirst().orElseThrow();
+                .filter(Files::exists).findFirst().orElseThrow();
     }
 
     /// The JSON beside a data directory, a backup or an export: what its server answered last.
