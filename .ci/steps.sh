@@ -141,7 +141,7 @@ run_tests() {
     count_reports
     [ "$status" -eq 0 ] || problem "Maven has failed with the tags $tags" || return
     # The classes that .ci/long has selected by name may have all their tests in other parts.
-    [ "$total" -gt "$before" ] || [ -n "${names-}" ] || problem "no test has the tags $tags"
+    [[ $total -gt $before || ${names-} == *[[:upper:]]* ]] || problem "no test has the tags $tags"
 }
 
 attribute() { [[ $1 =~ \ $2=\"([^\"]*) ]] && echo "${BASH_REMATCH[1]}"; }
