@@ -205,10 +205,11 @@ public final class RequestFields extends DefaultHttp2Headers {
         return !name.isEmpty();
     }
 
+    /// Whether a value has no control character except the tab, as etcd requires.
     private static boolean isValue(AsciiString value) {
         for (int i = 0; i < value.length(); i++) {
             byte c = value.byteAt(i);
-            if (c == 0 || c == '\r' || c == '\n') {
+            if (c >= 0 && c < ' ' && c != '\t' || c == 0x7F) {
                 return false;
             }
         }

@@ -47,9 +47,9 @@ class RequestFieldsTest {
     }
 
     @Test
-    void rejectsLineBreaksInEveryPseudoField() {
+    void rejectsControlCharactersInEveryPseudoField() {
         for (int value = 1; value < 8; value += 2) {
-            for (String invalid : List.of("\r", "\n", "\0")) {
+            for (String invalid : List.of("\r", "\n", "\0", "\33", "\177")) {
                 String[] block =
                         {":method", "GET", ":scheme", "http", ":path", "/", ":authority", "a"};
                 block[value] += invalid + "a";
