@@ -11,6 +11,7 @@ import kv.api.method.Dispatcher;
 import kv.api.method.Route;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.plugin.protocol.gateway.call.BidirectionalCall;
@@ -36,13 +37,15 @@ final class Gateway implements HttpHandler {
 
     private final Dispatcher dispatcher;
     private final ResponseBuffers buffers;
+    private final MemoryBudget requests;
     private final GrpcCallMetrics metrics;
     private final Map<String, GrpcMethodMetrics> byMethod = new ConcurrentHashMap<>();
 
-    Gateway(Dispatcher dispatcher, MemoryBudget memory, MetricRegistry metrics) {
+    Gateway(Dispatcher dispatcher, ClientMemory memory, MetricRegistry metrics) {
         this.metrics = new GrpcCallMetrics(metrics);
         this.dispatcher = dispatcher;
-        this.buffers = new ResponseBuffers(memory);
+        this.buffers = new ResponseBuffers(memory.responses());
+        this.requests = memory.requests();
     }
 
     @Override
@@ -81,7 +84,7 @@ final class Gateway implements HttpHandler {
                     byMethod.computeIfAbsent(method, absent -> metrics.of(route));
             switch (route) {
                 case Route.OfUnary<?, ?, ?> unary ->
-                        UnaryCall.serve(exchange, unary, counts, buffers);
+                        UnaryCall.serve(exchange, unary, counts, buffers, requests);
                 case Route.OfServerStreaming<?, ?, ?> streaming ->
                         ServerStreamingCall.serve(exchange, streaming, counts);
                 case Route.OfBidirectional<?, ?, ?> both ->

@@ -21,7 +21,6 @@ public final class GatewayProvider implements HttpHandlerProvider {
 
     @Override
     public HttpHandler create(PluginContext context) {
-        return new Gateway(new Dispatcher(context.services()), context.memory().responses(),
-                context.metrics());
+        return new Gateway(new Dispatcher(context.services()), context.memory(), context.metrics());
     }
 }

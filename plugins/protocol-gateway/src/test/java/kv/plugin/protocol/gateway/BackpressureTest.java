@@ -23,7 +23,6 @@ import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.api.spi.http.OpenBody;
 import kv.api.spi.memory.ClientMemory;
-import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +33,7 @@ class BackpressureTest {
     private int resumed;
     private OpenBody open;
     private CallGate gate = CallGate.OPEN;
-    private final MemoryBudget memory = ClientMemory.small().responses();
+    private final ClientMemory memory = ClientMemory.small();
 
     /// Sends requests to a watch service that accepts another one only while the client reads its
     /// responses.
@@ -107,11 +106,11 @@ class BackpressureTest {
         };
         String body = "{\"create_request\":{\"key\":\"" + "a".repeat(8_000) + "\"}}";
         SlowClient client = watch(body);
-        assertEquals(body.length(), memory.usedBytes());
+        assertEquals(body.length(), memory.responses().usedBytes());
         logins.remove().run();
         client.catchUp();
         assertEquals(1, requests);
-        assertEquals(0, memory.usedBytes());
+        assertEquals(0, memory.responses().usedBytes());
     }
 
     @Test

@@ -31,7 +31,7 @@ class CancellationTest {
                 new Class<?>[] {KvService.class},
                 (proxy, method, arguments) -> calls.add((CallContext) arguments[0]));
         new Gateway(new Dispatcher(Services.none().with(KvService.class, service)),
-                ClientMemory.small().responses(), MetricRegistry.none()).handle(request);
+                ClientMemory.small(), MetricRegistry.none()).handle(request);
         return calls.getFirst();
     }
 

@@ -20,6 +20,7 @@ import kv.api.service.KvService;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.service.Services;
+import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.plugin.protocol.gateway.call.ResponseBuffers;
@@ -40,7 +41,9 @@ class LargeResponsesTest {
     private final MemoryBudget memory = new MemoryBudget(8 * VALUE_BYTES + 1_000_000);
     private final Dispatcher dispatcher =
             new Dispatcher(Services.none().with(KvService.class, service()));
-    private final Gateway gateway = new Gateway(dispatcher, memory, MetricRegistry.none());
+    private final MemoryBudget requests = new MemoryBudget(1 << 20);
+    private final Gateway gateway = new Gateway(
+            dispatcher, new ClientMemory(requests, requests, memory), MetricRegistry.none());
 
     @SuppressWarnings("unchecked")
     private KvService service() {
@@ -137,7 +140,7 @@ class LargeResponsesTest {
         var client = new SlowClient("/v3/kv/range", "{\"key\":\"aw==\"}");
         var route = (Route.OfUnary<?, ?, ?>) dispatcher.find(Paths.ALL.get(client.path()));
         UnaryCall.serve(client, route, new GrpcCallMetrics(MetricRegistry.none()).of(route),
-                new ResponseBuffers(memory, new MemoryBudget(0), 1));
+                new ResponseBuffers(memory, new MemoryBudget(0), 1), requests);
         Polling.await("the end of the response", () -> client.brokenOff && memory.usedBytes() == 0);
     }
 

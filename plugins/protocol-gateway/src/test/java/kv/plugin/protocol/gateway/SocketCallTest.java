@@ -29,7 +29,7 @@ class SocketCallTest {
     void readsOnWhileAUnaryCallWaits() {
         var handshake = new SlowClient("/v3/lock/lock", "{}");
         Services services = Services.none().with(LockService.class, recording(LockService.class));
-        new Gateway(new Dispatcher(services), ClientMemory.small().responses(),
+        new Gateway(new Dispatcher(services), ClientMemory.small(),
                 MetricRegistry.none()).handle(
                 new SocketExchange(handshake, recording(WebSocket.class), handshake.body()));
         assertEquals(List.of("read", "onClose", "lock"), called);
@@ -38,7 +38,7 @@ class SocketCallTest {
     @Test
     void refusesAnInvalidHandshakeAsEtcdDoes() {
         TestExchange handshake = TestExchange.get("/v3/watch").withHeader("Upgrade", "websocket");
-        new Gateway(new Dispatcher(Services.none()), ClientMemory.small().responses(),
+        new Gateway(new Dispatcher(Services.none()), ClientMemory.small(),
                 MetricRegistry.none()).handle(handshake);
         assertEquals(400, handshake.status());
     }

@@ -105,6 +105,11 @@ abstract sealed class GatewayCall implements CallContext permits UnaryCall, Stre
         return true;
     }
 
+    /// Runs `action` when the call has ended or its deadline has passed.
+    final void afterEnd(Runnable action) {
+        deadline.whenComplete((nothing, late) -> action.run());
+    }
+
     private void count(StatusCode status) {
         if (!ended && !cancelled) {
             counts.onCallEnd(status, System.nanoTime() - startNs);

@@ -3,14 +3,17 @@ package kv.plugin.protocol.gateway.call;
 import com.google.protobuf.MessageLite;
 import java.util.Optional;
 import java.util.function.Supplier;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.meter.GrpcMethodMetrics;
+import kv.api.method.ElementLimit;
 import kv.api.method.Route;
 import kv.api.service.EncodedMessage;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.spi.http.HttpExchange;
+import kv.api.spi.memory.MemoryBudget;
 import kv.plugin.protocol.gateway.json.RequestReader;
 import kv.plugin.protocol.gateway.json.ResponseWriter;
 
@@ -37,15 +40,33 @@ public final class UnaryCall<R extends MessageLite> extends GatewayCall implemen
 
     /// Handles one request. Called on the connection's event loop.
     ///
+    /// @param requests the memory for all requests
     /// @throws KvException if the headers or the body are malformed
     public static <Q extends MessageLite, R extends MessageLite> void serve(
             HttpExchange exchange, Route.OfUnary<?, Q, R> route, GrpcMethodMetrics counts,
-            ResponseBuffers buffers) {
+            ResponseBuffers buffers, MemoryBudget requests) {
         var call = new UnaryCall<R>(exchange, counts, buffers);
         Q request = RequestReader.only(route.method().requests(), exchange.body());
         counts.onMessageReceived(request.getSerializedSize());
         call.ignoreMessages();
-        call.serve(() -> route.call(call, request, call));
+        call.serve(() -> {
+            call.reserveOperations(request, requests);
+            route.call(call, request, call);
+        });
+    }
+
+    /// Counts a transaction whose body is too small to have a reservation of the connection.
+    private void reserveOperations(MessageLite request, MemoryBudget requests) {
+        long bytes = ElementLimit.operationBytes(request);
+        if (bytes > ElementLimit.FREE_OPERATION_BYTES
+                && exchange.body().length <= MemoryBudget.FREE_BYTES) {
+            MemoryBudget.Reservation operations = requests.reservation(this);
+            if (!operations.overdraw(bytes)) {
+                throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
+            }
+            afterEnd(operations::close);
+            exchange.onClose(operations::close);
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.meter.GrpcMethodMetrics;
+import kv.api.method.ElementLimit;
 import kv.api.service.CallContext;
 import kv.api.spi.memory.MemoryBudget;
 import kv.plugin.protocol.http2.connection.Connection;
@@ -34,8 +35,6 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
     private static final AsciiString TIMEOUT = AsciiString.cached("grpc-timeout");
     private static final AsciiString ENCODING = AsciiString.cached("grpc-encoding");
     private static final int PREFIX_BYTES = 5;
-    /// A small request needs a reservation too, if its operations make it larger than this.
-    private static final int MAX_UNRESERVED_BYTES = 4 * MemoryBudget.FREE_BYTES;
 
     private final ServedMethod<Q, R> method;
     private final RequestHead head;
@@ -190,7 +189,8 @@ abstract sealed class Call<Q extends MessageLite, R extends MessageLite> extends
         }
         Q request = decode(plain);
         long neededBytes = ServedMethod.neededBytes(request, plain.length);
-        if (neededBytes > MAX_UNRESERVED_BYTES && !receiving().reserve(neededBytes, this::readOn)) {
+        if (ElementLimit.operationBytes(request) > ElementLimit.FREE_OPERATION_BYTES
+                && !receiving().reserve(neededBytes, this::readOn)) {
             return false;
         }
         reader.next();

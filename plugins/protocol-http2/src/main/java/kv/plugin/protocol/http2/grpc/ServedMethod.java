@@ -1,12 +1,10 @@
 package kv.plugin.protocol.http2.grpc;
 
 import com.google.protobuf.MessageLite;
-import java.util.List;
 import kv.api.meter.GrpcMethodMetrics;
+import kv.api.method.ElementLimit;
 import kv.api.method.KvMethods;
 import kv.api.method.Route;
-import kv.api.pb.etcdserverpb.RequestOp;
-import kv.api.pb.etcdserverpb.TxnRequest;
 
 /// A method that can be called on this port. Immutable.
 ///
@@ -22,7 +20,6 @@ record ServedMethod<Q extends MessageLite, R extends MessageLite>(
     private static final int COPIES = 2;
     /// A transaction may consist of tiny operations, which are much larger as objects.
     private static final int COPIES_OF_TXN = 6;
-    private static final int OPERATION_BYTES = 256;
 
     /// The memory to reserve for a request of which only the length is known.
     long expectedBytes(long length) {
@@ -31,20 +28,6 @@ record ServedMethod<Q extends MessageLite, R extends MessageLite>(
 
     /// The memory that a request takes until it is answered.
     static long neededBytes(MessageLite request, int length) {
-        long operations = request instanceof TxnRequest txn ? operations(txn) : 0;
-        return (long) COPIES * length + OPERATION_BYTES * operations;
-    }
-
-    private static long operations(TxnRequest txn) {
-        return txn.getCompareCount()
-                + operations(txn.getSuccessList()) + operations(txn.getFailureList());
-    }
-
-    private static long operations(List<RequestOp> branch) {
-        long count = branch.size();
-        for (RequestOp op : branch) {
-            count += op.hasRequestTxn() ? operations(op.getRequestTxn()) : 0;
-        }
-        return count;
+        return (long) COPIES * length + ElementLimit.operationBytes(request);
     }
 }
