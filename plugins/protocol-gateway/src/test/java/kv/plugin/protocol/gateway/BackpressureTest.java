@@ -24,6 +24,7 @@ import kv.api.service.WatchService;
 import kv.api.spi.http.OpenBody;
 import kv.api.spi.memory.ClientMemory;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.testing.Polling;
 import org.junit.jupiter.api.Test;
 
 class BackpressureTest {
@@ -38,6 +39,10 @@ class BackpressureTest {
     /// Sends requests to a watch service that accepts another one only while the client reads its
     /// responses.
     private SlowClient watch(String body) {
+        return watch(new SlowClient("/v3/watch", body));
+    }
+
+    private SlowClient watch(SlowClient client) {
         WatchService service = (call, reply) -> {
             responses = reply;
             return new RequestSink<>() {
@@ -58,7 +63,6 @@ class BackpressureTest {
                 }
             };
         };
-        var client = new SlowClient("/v3/watch", body);
         client.open = open;
         Services services =
                 Services.none().with(WatchService.class, service).with(CallGate.class, gate);
@@ -130,6 +134,14 @@ class BackpressureTest {
         reads.remove().accept("}".getBytes(StandardCharsets.UTF_8));
         assertEquals(2, requests);
         assertEquals(List.of(0, 2), kept);
+    }
+
+    @Test
+    void doesNotHoldTheDeadlineBack() {
+        var client = new SlowClient("/v3/watch", "{}");
+        client.withHeader("Grpc-Timeout", "1S");
+        watch(client);
+        Polling.await("the end of the response", () -> client.brokenOff);
     }
 
     @Test

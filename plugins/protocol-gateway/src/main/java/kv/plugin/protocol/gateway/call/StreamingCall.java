@@ -106,6 +106,8 @@ abstract sealed class StreamingCall<R extends MessageLite> extends GatewayCall
             }
             if (body == null) {
                 Responses.refuseStream(exchange, refusal);
+            } else if (refusal.status() == StatusCode.DEADLINE_EXCEEDED && !body.ready()) {
+                body.breakOff(); // the error cannot overtake lines that the client may never read
             } else {
                 body.write(ResponseWriter.error(refusal));
                 body.end();
