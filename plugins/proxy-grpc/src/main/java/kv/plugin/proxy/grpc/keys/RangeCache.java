@@ -48,8 +48,9 @@ public final class RangeCache {
         // A cache has only one limit, so a least weight limits the number of entries.
         answers = CacheBuilder.newBuilder().concurrencyLevel(1).ticker(time).recordStats()
                 .expireAfterWrite(MAX_AGE).maximumWeight(MAX_BYTES)
-                .weigher((Question _, RangeResponse response) ->
-                        Math.max(response.getSerializedSize(), MAX_BYTES / MAX_ENTRIES))
+                .weigher((Question question, RangeResponse response) -> Math.max(
+                        question.request().getSerializedSize() + response.getSerializedSize(),
+                        MAX_BYTES / MAX_ENTRIES))
                 .build();
         hits = metrics.gauge("etcd_grpc_proxy_cache_hits_total",
                 "Total number of cache hits", Map.of());

@@ -42,6 +42,16 @@ class RangeCacheTest {
     }
 
     @Test
+    void countsTheSizeOfRequests() {
+        String longKey = "k".repeat(1 << 20);
+        for (int key = 0; key < 64; key++) {
+            cache.add(NOBODY, read(longKey + key, ""), RESPONSE);
+        }
+        assertEquals(Optional.empty(), cache.find(NOBODY, read(longKey + 0, "")));
+        assertEquals(Optional.of(RESPONSE), cache.find(NOBODY, read(longKey + 1, "")));
+    }
+
+    @Test
     void limitsTheNumberAndTheSizeOfResponses() {
         for (int key = 0; key <= 2_048; key++) {
             cache.add(NOBODY, read("k" + key, ""), RESPONSE);
