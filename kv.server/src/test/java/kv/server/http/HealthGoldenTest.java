@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
+import kv.api.text.EtcdReleases;
 import kv.transport.ConnectionLimits;
 import kv.transport.Listener;
 import kv.transport.ListenerConfig;
@@ -151,7 +152,9 @@ class HealthGoldenTest {
         row.json().getAsJsonObject("headers").asMap().forEach((name, value) ->
                 assertEquals(value.getAsString(), headers.get(name), name));
         boolean sorted = row.json().has("body_lines_sorted");
-        assertEquals(row.get("body"), sorted ? sortedLines(body) : body);
+        // The recording is of an earlier patch release.
+        assertEquals(row.get("body").replace("3.7.1", EtcdReleases.NEWEST),
+                sorted ? sortedLines(body) : body);
     }
 
     private static String sortedLines(String body) {
