@@ -270,19 +270,11 @@ public final class TlsContext {
         return content;
     }
 
-    /// Creates the TLS handler for an accepted connection.
-    ///
-    /// @param asksClients whether a client must present a certificate
-    /// @param applicationProtocols protocols offered by ALPN, the preferred one first. If the
-    ///        client supports none of them, the connection continues without an ALPN protocol.
-    public SslHandler accept(boolean asksClients, List<String> applicationProtocols) {
-        return JavaTls.handler(engine(asksClients, applicationProtocols));
-    }
-
-    /// Like [#accept(boolean, List)], but with BoringSSL if that suits the client. The handler must
-    /// be added to a pipeline, which frees it.
+    /// Creates the TLS handler for an accepted connection, with BoringSSL if that suits the client.
+    /// The handler must be added to a pipeline, which frees it.
     ///
     /// @param hello the first record of the connection
+    /// @see #engine(boolean, List)
     synchronized SslHandler accept(
             boolean asksClients, List<String> applicationProtocols, ClientHello hello) {
         SSLContext java = current();
@@ -295,7 +287,9 @@ public final class TlsContext {
 
     /// Creates the server side of a TLS connection, for servers that do not use Netty.
     ///
-    /// @see #accept(boolean, List)
+    /// @param asksClients whether a client must present a certificate
+    /// @param applicationProtocols protocols offered by ALPN, the preferred one first. If the
+    ///        client supports none of them, the connection continues without an ALPN protocol.
     public SSLEngine engine(boolean asksClients, List<String> applicationProtocols) {
         return engine(current(), asksClients, applicationProtocols);
     }
