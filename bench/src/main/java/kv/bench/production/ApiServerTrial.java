@@ -19,7 +19,7 @@ final class ApiServerTrial {
 
     private static final Duration WINDOW_AFTER_KILL = Duration.ofSeconds(9);
 
-    @Option(names = "--kube-apiserver", description = "Path of kube-apiserver 1.34; without it, the"
+    @Option(names = "--kube-apiserver", description = "Path of kube-apiserver; without it, the"
             + " group apiserver is left out.")
     private Path binary;
 
