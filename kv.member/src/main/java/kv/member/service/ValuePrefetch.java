@@ -44,8 +44,7 @@ record ValuePrefetch(ServiceContext context, CallContext call, RequestOp write) 
                 refusal.accept(refused);
             }
         });
-        // As a piece, it keeps its order in an overload, when the newest reads come first.
-        context.pool().memory().readPiece(call, ReadLane.SHORT, budget -> {
+        context.pool().memory().read(call, ReadLane.SHORT, budget -> {
             fetch(budget);
             later.run();
         }, failure -> later.run());
