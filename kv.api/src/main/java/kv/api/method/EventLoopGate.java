@@ -9,6 +9,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.KvException;
@@ -112,6 +113,11 @@ record EventLoopGate(CallGate gate, Executor loop, OpenCalls openCalls) implemen
     @Override
     public void admit(CallContext call, MessageLite request) {
         gate.admit(call, request);
+    }
+
+    @Override
+    public BooleanSupplier admitLasting(CallContext call, MessageLite request) {
+        return gate.admitLasting(call, request);
     }
 
     @Override

@@ -2,6 +2,7 @@ package kv.api.service;
 
 import com.google.protobuf.MessageLite;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.KvException;
 
@@ -72,6 +73,24 @@ public interface CallGate {
     ///
     /// @throws KvException if the member does not accept it
     void admit(CallContext call, MessageLite request);
+
+    /// Checks a call like [#admit], for a plugin that goes on sending changes to its caller.
+    ///
+    /// @return whether the caller still has the rights for the request; to be asked after a change
+    ///         was read and before it is sent, by one thread at a time. At a member it is false
+    ///         after a new password or `auth enable`, but not because a token has expired
+    /// @throws KvException if the member does not accept the call
+    default BooleanSupplier admitLasting(CallContext call, MessageLite request) {
+        admit(call, request);
+        return () -> {
+            try {
+                admit(call, request);
+                return true;
+            } catch (KvException withdrawn) {
+                return false;
+            }
+        };
+    }
 
     /// Checks a streaming call.
     ///

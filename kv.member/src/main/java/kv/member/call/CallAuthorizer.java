@@ -1,6 +1,7 @@
 package kv.member.call;
 
 import com.google.protobuf.MessageLite;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kv.api.KvException;
@@ -105,6 +106,24 @@ public record CallAuthorizer(CallerIdentifier callers, Supplier<ReadView> view, 
         if (now.users().enabled()) {
             require(call, () -> now.access(callers.identify(call)));
         }
+    }
+
+    /// Returns whether the caller would still pass [#check], with the login that it has now.
+    ///
+    /// @throws KvException if its credentials are invalid
+    BooleanSupplier checkLasting(TrackedCall call) {
+        AuthState users = view.get().users();
+        var login = new StreamLogin(view);
+        login.begin(callers.identify(call), users);
+        return () -> {
+            ReadView now = view.get();
+            try {
+                require(call, () -> now.access(login.identify(now.users())));
+                return true;
+            } catch (KvException withdrawn) {
+                return false;
+            }
+        };
     }
 
     /// Checks the rights for calls that require a user or the role `root` regardless of the keys

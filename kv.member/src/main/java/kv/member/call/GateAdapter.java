@@ -2,6 +2,7 @@ package kv.member.call;
 
 import com.google.protobuf.MessageLite;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.service.AdmittedStream;
@@ -45,6 +46,11 @@ record GateAdapter(ServiceGate gate, CallOrigin origin) implements CallGate {
     @Override
     public void admit(CallContext context, MessageLite request) {
         checkOnly(context, "", request);
+    }
+
+    @Override
+    public BooleanSupplier admitLasting(CallContext context, MessageLite request) {
+        return gate.authorizer().checkLasting(checkOnly(context, "", request));
     }
 
     @Override

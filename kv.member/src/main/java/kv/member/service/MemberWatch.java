@@ -1,15 +1,12 @@
 package kv.member.service;
 
 import com.google.protobuf.ByteString;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.etcdserverpb.WatchCreateRequest.FilterType;
@@ -19,13 +16,17 @@ import kv.api.service.CallContext;
 import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.api.service.WatchService;
+import kv.api.spi.authentication.Identity;
 import kv.api.spi.protocol.ProtocolLimits;
+import kv.member.call.StreamLogin;
 import kv.member.call.TrackedCall;
 import kv.member.call.traffic.OpenWatches;
 import kv.member.call.traffic.TrafficCounts;
 import kv.member.loop.Clock;
 import kv.store.memory.MemberMemory;
+import kv.store.mvcc.ReadView;
 import kv.store.range.Interval;
+import kv.store.watch.ReadRights;
 import kv.store.watch.WatchFeed;
 import kv.store.watch.WatchHub;
 import kv.store.watch.WatchLimits;
@@ -87,13 +88,15 @@ public final class MemberWatch implements WatchService {
         WatchHub hub = hubs.computeIfAbsent(
                 call.loop(), loop -> new WatchHub(feed, loop, shared));
         TrackedCall tracked = TrackedCall.of(call);
-        WatchStream stream = hub.open(reply, tracked::maySendEvents, context.holder(call));
+        var login = new StreamLogin(context.view());
+        WatchStream stream = hub.open(reply, tracked::maySendEvents, context.holder(call),
+                call.internal() ? () -> ReadRights.UNRESTRICTED : login::rights);
         Runnable closed = call.internal() ? () -> { } : open.add(call, context.user(call), stream);
         call.onCancel(() -> {
             closed.run();
             stream.close();
         });
-        return new Requests(tracked, stream, context, reportsToAll);
+        return new Requests(tracked, login, stream, context, reportsToAll);
     }
 
     /// See [OpenWatches#countWatchers()].
@@ -103,8 +106,8 @@ public final class MemberWatch implements WatchService {
 
     /// Handles the requests of one client stream in order. Events continue after the client has
     /// closed its sending side.
-    private record Requests(TrackedCall call, WatchStream stream, ServiceContext context,
-            boolean reportsToAll) implements RequestSink<WatchRequest> {
+    private record Requests(TrackedCall call, StreamLogin login, WatchStream stream,
+            ServiceContext context, boolean reportsToAll) implements RequestSink<WatchRequest> {
 
         @Override
         public void next(WatchRequest request) {
@@ -123,10 +126,10 @@ public final class MemberWatch implements WatchService {
             try {
                 call.checkLimits();
                 if (request.getStartRevision() >= 0) {
-                    context.viewFor(call, access -> access.read(key, request.getRangeEnd()));
+                    admit(key, request.getRangeEnd());
                 }
             } catch (KvException refusal) {
-                stream.refuse(reason(refusal));
+                stream.refuse(WatchStream.reason(refusal));
                 return;
             }
             List<FilterType> filters = request.getFiltersList();
@@ -137,13 +140,15 @@ public final class MemberWatch implements WatchService {
                     reportsToAll || request.getProgressNotify()));
         }
 
-        /// Returns the error in the format of Go's gRPC library, because clients search for that
-        /// text.
-        private static String reason(KvException refusal) {
-            String code = Arrays.stream(refusal.status().name().split("_"))
-                    .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
-                    .collect(Collectors.joining());
-            return "rpc error: code = " + code + " desc = " + refusal.getMessage();
+        private void admit(ByteString key, ByteString rangeEnd) {
+            ReadView now = context.view().get();
+            Identity caller = context.callers().identify(call);
+            now.access(caller).read(key, rangeEnd);
+            if (stream.size() == 0) {
+                login.begin(caller, now.users());
+            } else {
+                login.follow(now.users());
+            }
         }
 
         /// Whether to read more requests. False while the client does not accept the responses.

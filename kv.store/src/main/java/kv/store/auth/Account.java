@@ -19,6 +19,7 @@ public final class Account {
 
     private final User user;
     private final boolean root;
+    private final List<Permission> reads = new ArrayList<>();
     private final KeyRanges readable;
     private final KeyRanges writable;
 
@@ -27,7 +28,6 @@ public final class Account {
     Account(User user, Function<String, Role> roles) {
         this.user = user;
         root = user.getRolesList().contains(ROOT);
-        List<Permission> reads = new ArrayList<>();
         List<Permission> writes = new ArrayList<>();
         for (String name : user.getRolesList()) {
             Role role = roles.apply(name);
@@ -75,8 +75,14 @@ public final class Account {
         return user.getPassword();
     }
 
-    boolean mayRead(Interval keys) {
+    /// Whether the user may read all keys of a range.
+    public boolean mayRead(Interval keys) {
         return root || readable.covers(keys);
+    }
+
+    /// Whether both have the same permissions to read, so that [#mayRead] cannot differ.
+    public boolean readsSameKeysAs(Account other) {
+        return root == other.root && (root || reads.equals(other.reads));
     }
 
     boolean mayWrite(Interval keys) {

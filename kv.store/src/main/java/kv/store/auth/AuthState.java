@@ -23,6 +23,7 @@ public final class AuthState {
     private final boolean enabled;
     private final long revision;
     private final boolean revisionStored;
+    private final Object version = new Object();
     private final ConcurrentHashMap<String, Account> accounts = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, Role> roles = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Table, List<String>> names = new ConcurrentHashMap<>();
@@ -58,6 +59,12 @@ public final class AuthState {
     /// The number of changes of users and roles, starting with 1.
     public long revision() {
         return revision;
+    }
+
+    /// Tells this state from all others, without keeping it in memory. The revision does not: it
+    /// stays the same when authentication is enabled.
+    public Object version() {
+        return version;
     }
 
     boolean revisionStored() {

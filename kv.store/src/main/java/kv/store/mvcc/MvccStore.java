@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
+import kv.store.auth.AuthState;
 import kv.store.engine.EngineCommitter;
 import kv.store.engine.KeptTombstones;
 import kv.store.lease.Lessor;
@@ -143,6 +144,13 @@ public final class MvccStore {
     ///
     /// @return the old state, whose engine may be closed once [EngineState#unused()] is true
     public EngineState replaceBy(Prepared prepared) {
+        return replaceBy(prepared, users -> { });
+    }
+
+    /// The same for a member with tokens, of which some must not give access to the new state.
+    ///
+    /// @param beforeShown gets the new users before any reader sees the new state
+    public EngineState replaceBy(Prepared prepared, Consumer<AuthState> beforeShown) {
         EngineState old = state;
         long index = prepared.engine.lastCommit().consistentIndex();
         if (index < old.appliedIndex()) {
@@ -158,7 +166,8 @@ public final class MvccStore {
         }
         next.takeLeases();
         state = next;
-        view = next.publish(newest);
+        beforeShown.accept(next.keys().auth);
+        show(next.publish(newest));
         footprint = next.measure();
         old.keys().pins.succeeded();
         watch.replaced(view.reads());
@@ -251,11 +260,19 @@ public final class MvccStore {
 
     /// Makes everything applied so far visible to readers with one volatile write.
     public ReadView publish() {
-        view = state.publish(newest);
+        show(state.publish(newest));
         footprint = state.measure();
         writtenBytes = state.txn().writtenBytes();
         watch.published(view.reads());
         return view;
+    }
+
+    private void show(ReadView next) {
+        ReadView before = view;
+        view = next;
+        if (before != null && before.users() != next.users()) {
+            watch.onUsersChanged();
+        }
     }
 
     /// The newest published state. Any thread.

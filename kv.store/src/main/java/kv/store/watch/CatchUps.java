@@ -23,7 +23,8 @@ import kv.store.watch.ranges.RangeIndex;
 /// event loop.
 ///
 /// One pass serves a group of watchers whose next revisions are close to that of the watcher that
-/// has waited longest. Each hub has at most one pass that reads from storage.
+/// has waited longest. Each hub has at most one pass that reads from storage. A watcher is canceled
+/// instead if its history is gone, or if its client may no longer read its keys.
 final class CatchUps {
 
     private static final int WATCHERS = 512;
@@ -38,6 +39,7 @@ final class CatchUps {
     /// The watchers of the pass whose events are being delivered.
     private final RangeIndex index;
     private final Set<WatchStream> awaitingProgress = new LinkedHashSet<>();
+    private final AccessReviews reviews;
     private boolean reading;
     /// The watchers of the pass that reads from storage; empty if there is none, or if their
     /// streams have ended. kvd-watch reads this field.
@@ -50,6 +52,12 @@ final class CatchUps {
         this.feed = feed;
         this.prevReader = prevReader;
         index = new RangeIndex(hub.table().keys);
+        reviews = new AccessReviews(feed);
+    }
+
+    /// The reviews, which find the watchers that must be canceled here for lack of rights.
+    AccessReviews reviews() {
+        return reviews;
     }
 
     /// Queues a stream whose watchers are behind, and schedules a run if none is scheduled.
@@ -241,6 +249,8 @@ final class CatchUps {
         private final List<Watcher> watchers = new ArrayList<>();
         private final List<Watcher> kept = new ArrayList<>();
         private boolean recent;
+        /// The number of watchers that have ended for lack of rights.
+        private int denied;
 
         KeySet keys(boolean onlyWithPrev) {
             List<Interval> intervals = new ArrayList<>(watchers.size());
@@ -270,7 +280,7 @@ final class CatchUps {
         void gather() {
             int streams = queue.size();
             int share = Math.max(LEAST_SHARE, WATCHERS / streams);
-            for (int i = 0; i < streams && watchers.size() < WATCHERS; i++) {
+            for (int i = 0; i < streams && watchers.size() + denied < WATCHERS; i++) {
                 WatchStream stream = queue.poll();
                 stream.catchUpTaken();
                 for (int n = 0; n < share; n++) {
@@ -278,7 +288,10 @@ final class CatchUps {
                     if (watcher == null) {
                         break;
                     }
-                    take(watcher);
+                    denied += stream.access().endIfDenied(watcher);
+                    if (!watcher.gone()) {
+                        take(watcher);
+                    }
                 }
                 stream.requestCatchUp();
             }
@@ -294,6 +307,8 @@ final class CatchUps {
                 hub.cancel(watcher, WatchResponse.newBuilder()
                         .setHeader(hub.header(0))
                         .setCompactRevision(feed.reads().compactRevision()));
+            } else if (watcher.next() > hub.revision()) {
+                hub.place(watcher); // it was suspended, but its client has the right again
             } else if (fits(watcher)) {
                 watcher.enter(Watcher.State.CATCHING_UP);
                 watchers.add(watcher);

@@ -44,6 +44,7 @@ public final class WatchFeed {
     private long published;
     private long compactRevision;
     private boolean news;
+    private volatile long userChanges;
 
     /// @param revision revision of the state that was loaded at start
     /// @param newest returns the newest published state
@@ -77,6 +78,18 @@ public final class WatchFeed {
         }
         published = state.revision();
         announceCompaction(state);
+    }
+
+    /// Called on kvd-apply when a state with other users or roles has been published. The next
+    /// [#turn] starts the [AccessReviews].
+    public void onUsersChanged() {
+        userChanges = userChanges + 1;
+        news = true;
+    }
+
+    /// The number of calls of [#onUsersChanged]. Any thread.
+    long userChanges() {
+        return userChanges;
     }
 
     /// Called after the state's events are in the ring, so that the reports include these events.

@@ -23,9 +23,10 @@ import kv.store.watch.event.PrevValues;
 /// The hub has a revision: its synced watchers have received every event up to it. A turn
 ///
 /// 1. delivers the batches that were published since then, from the feed's ring;
-/// 2. catches up some of the watchers that are behind;
-/// 3. responds to progress requests that have waited for these;
-/// 4. sends some of the due [ProgressReports].
+/// 2. continues the [AccessReviews];
+/// 3. catches up some of the watchers that are behind;
+/// 4. responds to progress requests that have waited for these;
+/// 5. sends some of the due [ProgressReports].
 public final class WatchHub {
 
     private static final int BATCHES_PER_TURN = 64;
@@ -90,7 +91,7 @@ public final class WatchHub {
 
     /// Opens the stream of a client.
     public WatchStream open(ReplyStream<WatchResponse> reply) {
-        return open(reply, () -> true, "");
+        return open(reply, () -> true, "", () -> ReadRights.UNRESTRICTED);
     }
 
     /// Opens the stream of a client that may be limited.
@@ -98,11 +99,13 @@ public final class WatchHub {
     /// @param takesEvents while it is false, watchers fall behind, but requests get their
     ///     responses. The reply must become ready again afterwards
     /// @param holder the client for which the [WatcherMemory] counts the watchers
-    public WatchStream open(
-            ReplyStream<WatchResponse> reply, BooleanSupplier takesEvents, String holder) {
+    /// @param rights returns what the client may read in the newest published state
+    public WatchStream open(ReplyStream<WatchResponse> reply, BooleanSupplier takesEvents,
+            String holder, Supplier<ReadRights> rights) {
         counts().streams(1);
-        return new WatchStream(
-                this, reply, takesEvents, shared.limits(), feed.nextStream(), holder);
+        var stream = new WatchStream(this, reply, takesEvents, feed.nextStream(), holder, rights);
+        catchUps.reviews().onOpened(stream.access());
+        return stream;
     }
 
     Executor loop() {
@@ -134,6 +137,7 @@ public final class WatchHub {
     private void turn() {
         called.set(false);
         boolean more = deliverNew(BATCHES_PER_TURN);
+        more |= catchUps.reviews().run();
         more |= catchUps.run();
         catchUps.settleProgress();
         more |= table.reports.send(REPORTS_PER_TURN);
@@ -293,6 +297,22 @@ public final class WatchHub {
         watcher.stream().fallBehind(watcher);
     }
 
+    /// Stops the events of a watcher whose client has lost the right, until [CatchUps] cancels it.
+    void suspend(Watcher watcher) {
+        if (watcher.state() == Watcher.State.SYNCED) {
+            watcher.skipTo(revision + 1);
+            fallBehind(watcher);
+        } else if (watcher.state() == Watcher.State.CATCHING_UP) {
+            fallBehind(watcher);
+        }
+    }
+
+    /// Queues a stream whose rights have changed.
+    void queueReview(StreamAccess stream) {
+        catchUps.reviews().queue(stream);
+        wake();
+    }
+
     private void withdraw(Watcher watcher) {
         if (watcher.state() == Watcher.State.SYNCED) {
             table.synced.remove(watcher.slot());
@@ -345,6 +365,7 @@ public final class WatchHub {
 
     void closed(WatchStream stream) {
         catchUps.remove(stream);
+        catchUps.reviews().onClosed(stream.access());
         table.reports.onClosed(stream);
         counts().streams(-1);
     }

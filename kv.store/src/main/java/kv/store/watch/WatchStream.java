@@ -1,9 +1,13 @@
 package kv.store.watch;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Iterator;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -38,7 +42,7 @@ public final class WatchStream {
     private final WatchHub hub;
     private final ReplyStream<WatchResponse> reply;
     private final BooleanSupplier takesEvents;
-    private final WatchLimits limits;
+    private final StreamAccess access;
     private final StreamWatchers watchers;
     private final ArrayDeque<Outgoing> waiting = new ArrayDeque<>();
     private long waitingBytes;
@@ -49,13 +53,13 @@ public final class WatchStream {
     private final WatchSendPermit turn;
 
     WatchStream(WatchHub hub, ReplyStream<WatchResponse> reply, BooleanSupplier takesEvents,
-            WatchLimits limits, long number, String holder) {
+            long number, String holder, Supplier<ReadRights> rights) {
         this.hub = hub;
         this.reply = reply;
         this.takesEvents = takesEvents;
-        this.limits = limits;
+        access = new StreamAccess(this, rights);
         watchers = new StreamWatchers(hub.table(), this, number, holder);
-        times = new StreamTimes(hub, this, limits.progressNs(), number);
+        times = new StreamTimes(hub, this, hub.limits().progressNs(), number);
         turn = new WatchSendPermit(hub, this::drain);
         reply.onReady(this::drain);
     }
@@ -64,6 +68,7 @@ public final class WatchStream {
     ///
     /// @param wantedId the watch id that the client requests; 0 lets the server choose one
     public void create(long wantedId, WatchOptions options) {
+        access.endIfLoginEnded();
         if (closed) {
             return;
         }
@@ -73,9 +78,9 @@ public final class WatchStream {
             refuse(EMPTY_RANGE);
         } else if (wantedId != 0 && watchers.find(wantedId) != null) {
             refuse(DUPLICATE_ID);
-        } else if (!limits.watchers().tryTake(watchers.holder(),
+        } else if (!hub.limits().watchers().tryTake(watchers.holder(),
                 WATCHER_BYTES + WatchedKeys.sizeBytes(options.interval()))) {
-            refuse(limits.watchers().refusalText());
+            refuse(hub.limits().watchers().refusalText());
         } else {
             add(wantedId == 0 ? freeId() : wantedId, options);
         }
@@ -90,6 +95,7 @@ public final class WatchStream {
 
     /// Responds that a watcher was not created.
     public void refuse(String reason) {
+        access.endIfLoginEnded();
         if (closed) {
             return;
         }
@@ -107,6 +113,7 @@ public final class WatchStream {
             return;
         }
         hub.admit(watcher);
+        access.refresh(); // a hub without watchers was not told about changes of users
         if (options.progress()) {
             times.reportProgress();
         }
@@ -121,6 +128,24 @@ public final class WatchStream {
         }
     }
 
+    /// Cancels a watcher whose client may no longer read its keys. The response has the revision up
+    /// to which the watcher has got all events.
+    void deny(Watcher watcher) {
+        long reached = Math.min(watcher.next() - 1, hub.revision());
+        remove(watcher);
+        canceled(watcher, WatchResponse.newBuilder().setHeader(hub.header(reached))
+                .setCancelReason(reason(new KvException(ErrorCode.PERMISSION_DENIED))));
+    }
+
+    /// Returns an error as the reason of a cancellation. It has the format of Go's gRPC library,
+    /// because clients search for that text.
+    public static String reason(KvException refusal) {
+        String code = Arrays.stream(refusal.status().name().split("_"))
+                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining());
+        return "rpc error: code = " + code + " desc = " + refusal.getMessage();
+    }
+
     private void removeAll() {
         while (watchers.size() > 0) {
             remove(watchers.first());
@@ -128,9 +153,10 @@ public final class WatchStream {
     }
 
     private void remove(Watcher watcher) {
-        limits.watchers().release(
+        hub.limits().watchers().release(
                 watchers.holder(), WATCHER_BYTES + hub.table().keys.sizeBytes(watcher.slot()));
         hub.unregister(watcher);
+        access.onRemove(watcher);
         watchers.remove(watcher);
     }
 
@@ -198,11 +224,15 @@ public final class WatchStream {
 
     /// The memory that is left for the queued responses of all streams.
     long freeQueueBytes() {
-        return limits.waitingBytes() - hub.counts().waitingBytes();
+        return hub.limits().waitingBytes() - hub.counts().waitingBytes();
     }
 
     StreamWatchers watchers() {
         return watchers;
+    }
+
+    StreamAccess access() {
+        return access;
     }
 
     private boolean upToDate(Watcher watcher) {
@@ -308,7 +338,7 @@ public final class WatchStream {
             for (int at = end; at < next; at++) {
                 size += events.eventBytes(at);
             }
-            if (end > from && size >= limits.responseBytes()) {
+            if (end > from && size >= hub.limits().responseBytes()) {
                 break;
             }
             end = next;
@@ -320,7 +350,7 @@ public final class WatchStream {
     private void sendWhole(Watcher watcher, Selection events, byte[] header) {
         int head = EventsResponse.headBytes(header, watcher.id());
         if (!watcher.has(Watcher.Flag.FRAGMENT) || events.size() < 2
-                || head + events.sizeBytes() < limits.fragmentBytes()) {
+                || head + events.sizeBytes() < hub.limits().fragmentBytes()) {
             push(new Outgoing(
                     null, EventsResponse.of(header, watcher.id(), false, events), watcher, true));
             return;
@@ -339,7 +369,7 @@ public final class WatchStream {
         int to = from + 1;
         while (to < events.to()) {
             size += events.eventBytes(to);
-            if (size >= limits.fragmentBytes()) {
+            if (size >= hub.limits().fragmentBytes()) {
                 break;
             }
             to++;
@@ -408,8 +438,12 @@ public final class WatchStream {
     }
 
     private void fail(String message) {
+        fail(new KvException(StatusCode.UNAVAILABLE, message));
+    }
+
+    void fail(KvException error) {
         close();
-        reply.fail(new KvException(StatusCode.UNAVAILABLE, message));
+        reply.fail(error);
     }
 
     boolean isWaiting() {

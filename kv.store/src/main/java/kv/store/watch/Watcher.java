@@ -153,8 +153,8 @@ record Watcher(WatcherTable table, int slot, int generation, WatchStream stream,
         return quiet;
     }
 
-    /// Sends the watcher's events of a batch. If the stream's queue is full or a previous key-value
-    /// pair is left to a scan, the watcher falls behind instead.
+    /// Sends the watcher's events of a batch. If the stream's queue is full, the client has lost
+    /// the right, or a previous key-value pair is left to a scan, the watcher falls behind instead.
     ///
     /// @param events the events in the watcher's range
     /// @param prevs the previous key-value pairs of the events
@@ -165,7 +165,7 @@ record Watcher(WatcherTable table, int slot, int generation, WatchStream stream,
             mine = mine.only(has(Flag.PUTS), has(Flag.DELETIONS));
         }
         if (!mine.isEmpty()) {
-            boolean room = stream.hasRoom();
+            boolean room = stream.hasRoom() && stream.access().mayReceive(this);
             mine = room && has(Flag.PREV_KV) ? mine.with(prevs, stream.freeQueueBytes()) : mine;
             if (!room || mine == null) {
                 set(Flag.FROM_DISK, room);

@@ -21,6 +21,9 @@
 /// each hub shows kvd-apply the lowest revision that it needs ([WatchHistoryHolds]).
 /// [ProgressReports] lets clients resume above the compacted history.
 ///
+/// A watcher gets no event that is newer than the withdrawal of its client's right, and then ends
+/// ([StreamAccess]).
+///
 /// Watchers are rows of a [WatcherTable], not objects. [kv.store.watch.ranges] finds them by key.
 ///
 /// Memory limits for users' data on the heap:
@@ -38,5 +41,5 @@
 /// refuses reads and new watchers below its revision at once. Its wait for the other watchers ends
 /// after a minute, or when it hurries (`kv.member.storage.growth`).
 ///
-/// Not here: parsing of requests, permissions (kv.member.service), and sockets.
+/// Not here: parsing of requests, users and their logins (kv.member), and sockets.
 package kv.store.watch;

@@ -36,7 +36,7 @@ class WatchHistoryHoldsTest {
     private boolean limited;
     private final WatchStream stream = world.hub(new WatchLimits(1 << 20, 100, 1 << 20, 1,
             Long.MAX_VALUE / 2, new WatcherMemory(1 << 20), responses))
-            .open(client, () -> !limited, "");
+            .open(client, () -> !limited, "", () -> ReadRights.UNRESTRICTED);
 
     /// Stores revisions 2 and 3, and creates the watcher.
     private void watch() {

@@ -44,10 +44,11 @@ class WatchMemoryTest {
     @Test
     void aUserThatLeaksOnManyStreamsLeavesRoomForAnother() {
         for (int i = 0; i < 20; i++) {
-            hub.open(new TestClient(), () -> true, "user a")
+            hub.open(new TestClient(), () -> true, "user a", () -> ReadRights.UNRESTRICTED)
                     .create(1, TestClient.options("a", "", 0));
         }
-        hub.open(client, () -> true, "user b").create(1, TestClient.options("b", "", 0));
+        hub.open(client, () -> true, "user b", () -> ReadRights.UNRESTRICTED)
+                .create(1, TestClient.options("b", "", 0));
         assertFalse(client.last().getCanceled());
         assertEquals(new Refusals.Batch(11, Optional.of("user a")),
                 watchers.holdings().refusals().drain());

@@ -26,7 +26,7 @@ import kv.raft.model.ConfChange;
 import kv.raft.model.Entry;
 import kv.raft.model.InvariantError;
 import kv.raft.model.Payload;
-import kv.store.auth.AuthState;
+import kv.store.mvcc.EngineState;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.WriteTxn;
 
@@ -123,12 +123,12 @@ public final class ApplyLoop implements Loop {
         run(() -> committed.whenEmpty(task));
     }
 
-    /// Reloads the data that this loop keeps in memory, after a snapshot has replaced the store's
-    /// state. Called on this loop's thread.
+    /// Replaces the store's state by that of a snapshot, and reloads the data that this loop keeps
+    /// in memory. Called on this loop's thread.
     ///
-    /// @param before the users of the replaced state
-    public void reload(AuthState before) {
-        applier.reload(before, store.view());
+    /// @return see [MvccStore#replaceBy]
+    public EngineState replaceState(MvccStore.Prepared snapshot) {
+        return applier.replaceState(store, snapshot);
     }
 
     /// Whether the storage engine is behind, so that only half a batch can still be applied. Any

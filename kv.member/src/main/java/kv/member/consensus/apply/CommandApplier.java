@@ -10,6 +10,8 @@ import kv.member.consensus.command.V2Request;
 import kv.member.log.Log;
 import kv.member.service.auth.token.Tokens;
 import kv.store.auth.AuthState;
+import kv.store.mvcc.EngineState;
+import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.ReadView;
 import kv.store.mvcc.WriteTxn;
 
@@ -32,12 +34,17 @@ final class CommandApplier {
         this.meter = meter;
     }
 
-    /// Reads alarms and members again after a snapshot has replaced the state, and ends the tokens
-    /// of replaced passwords.
-    void reload(AuthState before, ReadView after) {
-        tokens.skipped(before, after.users());
+    /// Replaces the state by that of a snapshot, and reads alarms and members again. The tokens of
+    /// replaced passwords end first, or they could read the new state.
+    ///
+    /// @return see [MvccStore#replaceBy]
+    EngineState replaceState(MvccStore store, MvccStore.Prepared snapshot) {
+        AuthState before = store.view().users();
+        EngineState old = store.replaceBy(snapshot, users -> tokens.skipped(before, users));
+        ReadView after = store.view();
         alarms.reload(after.tables());
         cluster.reload(after.tables());
+        return old;
     }
 
     /// Applies a command as part of `txn`.

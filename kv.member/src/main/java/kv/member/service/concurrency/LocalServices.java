@@ -12,6 +12,7 @@ import kv.api.pb.etcdserverpb.DeleteRangeResponse;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
@@ -25,6 +26,7 @@ import kv.api.service.ReplyStream;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
 import kv.member.call.KeptLogin;
+import kv.store.watch.ReadRights;
 
 /// Calls this member's KV, lease and watch services on behalf of a client's call. Confined to the
 /// call's event loop: each response is delivered there as a new task. All errors go to one
@@ -145,8 +147,7 @@ final class LocalServices {
     NestedCall watch(
             WatchCreateRequest request, Consumer<WatchResponse> events, Flow flow) {
         NestedCall part = NestedCall.detached(call, login);
-        start(() -> backend.watch().watch(part, new Events(part, events, flow))
-                .next(WatchRequest.newBuilder().setCreateRequest(request).build()));
+        new Events(part, request, events, flow).open();
         return part;
     }
 
@@ -190,11 +191,31 @@ final class LocalServices {
         private final NestedCall part;
         private final Consumer<WatchResponse> events;
         private final Flow flow;
+        /// Asks for the events that have not arrived yet.
+        private final WatchCreateRequest.Builder request;
+        /// The call of the present watch stream.
+        private NestedCall stream;
 
-        Events(NestedCall part, Consumer<WatchResponse> events, Flow flow) {
+        Events(NestedCall part, WatchCreateRequest request, Consumer<WatchResponse> events,
+                Flow flow) {
             this.part = part;
+            this.request = request.toBuilder();
             this.events = events;
             this.flow = flow;
+        }
+
+        void open() {
+            stream = NestedCall.detached(call, login);
+            part.onCancel(stream::end);
+            start(() -> backend.watch().watch(stream, this)
+                    .next(WatchRequest.newBuilder().setCreateRequest(request).build()));
+        }
+
+        /// Why the client may not read the watched keys now; empty if it may.
+        private Optional<KvException> readDenial() {
+            return denial(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder()
+                    .setRequestRange(RangeRequest.newBuilder().setKey(request.getKey())
+                            .setRangeEnd(request.getRangeEnd()))).build());
         }
 
         @Override
@@ -214,8 +235,10 @@ final class LocalServices {
                     return;
                 }
                 if (response.getCanceled()) {
-                    refuse(reason(response));
+                    refuse(readDenial().orElseGet(() -> reason(response)));
                 } else if (response.getEventsCount() > 0) {
+                    request.setStartRevision(
+                            response.getEventsList().getLast().getKv().getModRevision() + 1);
                     events.accept(response);
                 }
             });
@@ -229,7 +252,13 @@ final class LocalServices {
         @Override
         public void fail(KvException refusal) {
             call.loop().execute(() -> {
-                if (!part.cancelled()) {
+                if (part.cancelled()) {
+                    return;
+                }
+                if (ReadRights.isLoginEnded(refusal)) {
+                    stream.end();
+                    open(); // a caller with a certificate may still have the right
+                } else {
                     refuse(refusal);
                 }
             });

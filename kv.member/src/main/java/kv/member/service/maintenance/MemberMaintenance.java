@@ -26,6 +26,7 @@ import kv.member.service.CommandReply;
 import kv.member.service.Leadership;
 import kv.member.service.ServiceContext;
 import kv.member.storage.snapshot.SnapshotStreams;
+import kv.store.auth.AccessCheck;
 
 /// `etcdserverpb.Maintenance`. Any thread.
 public final class MemberMaintenance implements MaintenanceService {
@@ -81,7 +82,7 @@ public final class MemberMaintenance implements MaintenanceService {
     @Override
     public void snapshot(
             CallContext call, SnapshotRequest request, ReplyStream<SnapshotResponse> reply) {
-        snapshots.send(call, reply);
+        snapshots.send(call, reply, () -> context.viewFor(call, AccessCheck::root));
     }
 
     @Override

@@ -21,7 +21,6 @@ import kv.member.storage.Engines;
 import kv.member.storage.LoadedSnapshot;
 import kv.raft.model.Message;
 import kv.raft.model.SnapshotMeta;
-import kv.store.auth.AuthState;
 import kv.store.bolt.EngineLoader;
 import kv.store.engine.EngineCommitter;
 import kv.store.file.FileAccess;
@@ -246,9 +245,7 @@ public final class SnapshotInstall {
     /// member's: a start would complete the replacement.
     private void show(Incoming one) {
         parts.store().seal();
-        AuthState before = parts.store().view().users();
-        EngineState old = parts.store().replaceBy(one.state);
-        parts.apply().reload(before);
+        EngineState old = parts.apply().replaceState(one.state);
         EngineCommitter next = parts.store().committer();
         parts.engine().run(() -> replaceEngine(one, next, old));
     }

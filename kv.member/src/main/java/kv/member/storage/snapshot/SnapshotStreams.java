@@ -77,13 +77,25 @@ public final class SnapshotStreams implements Loop {
 
     /// Sends the newest state to a client, unless too many are being sent or the gate refuses. Any
     /// thread.
-    public void send(CallContext call, ReplyStream<SnapshotResponse> reply) {
+    ///
+    /// @param checkCaller throws a [KvException] if the client may not read the newest state. It
+    ///     runs when that state is taken, which may be many entries after the call has arrived
+    public void send(CallContext call, ReplyStream<SnapshotResponse> reply, Runnable checkCaller) {
         if (running.incrementAndGet() > MAX_STREAMS) {
             running.decrementAndGet();
             reply.fail(new KvException(ErrorCode.TOO_MANY_REQUESTS));
             return;
         }
-        apply.run(() -> store.orderSnapshot(snapshot -> begin(call, reply, snapshot)));
+        apply.run(() -> {
+            try {
+                checkCaller.run();
+            } catch (KvException refusal) {
+                running.decrementAndGet();
+                reply.fail(refusal);
+                return;
+            }
+            store.orderSnapshot(snapshot -> begin(call, reply, snapshot));
+        });
     }
 
     private void begin(

@@ -29,7 +29,7 @@ record ClientCheck(CallGate gate, AuthService users, MemberAccess member) {
 
     /// A request that only root may send. It is only passed to the gate to check the caller's
     /// permission, and never executed.
-    private static final HashRequest ROOT_ONLY = HashRequest.getDefaultInstance();
+    static final HashRequest ROOT_ONLY = HashRequest.getDefaultInstance();
 
     static ClientCheck of(Services services, MemberAccess member) {
         return new ClientCheck(services.find(CallGate.class).orElse(CallGate.OPEN),

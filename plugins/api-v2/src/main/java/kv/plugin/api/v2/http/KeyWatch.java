@@ -3,6 +3,7 @@ package kv.plugin.api.v2.http;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.MessageLite;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.StatusResponse;
@@ -27,6 +28,7 @@ final class KeyWatch implements Watcher {
     private final AtomicBoolean released = new AtomicBoolean();
     private HttpBody body;
     private AdmittedStream<BytesValue> gate;
+    private BooleanSupplier allowed;
     private volatile boolean gone;
     private volatile boolean revoked;
 
@@ -43,6 +45,7 @@ final class KeyWatch implements Watcher {
     /// @param remove runs when the client has left, or its token has ended
     /// @throws KvException if the gate refuses
     void open(GatedClient client, MessageLite like, Runnable remove) {
+        allowed = client.gate().admitLasting(client.call(), ClientCheck.ROOT_ONLY);
         gate = client.gate().open(client.call(), GatedClient.callName(exchange), new Lines(), _ -> {
             revoked = true;
             remove.run();
@@ -68,6 +71,11 @@ final class KeyWatch implements Watcher {
     }
 
     @Override
+    public boolean allowed() {
+        return allowed.getAsBoolean();
+    }
+
+    @Override
     public Interest interest() {
         return request.interest();
     }
@@ -87,7 +95,7 @@ final class KeyWatch implements Watcher {
     /// if it is above a limit; the client can continue with `waitIndex`.
     @Override
     public boolean next(Event event) {
-        if (gone || revoked) {
+        if (gone || revoked || !allowed()) {
             end();
             return false;
         }

@@ -91,6 +91,7 @@ public final class KeySpace implements AutoCloseable {
     private void tick() {
         writer.proceed();
         expiry.check();
+        watchers.removeDenied();
     }
 
     private void later(Runnable task) {
@@ -114,9 +115,9 @@ public final class KeySpace implements AutoCloseable {
     }
 
     /// Executes a command that only reads, on the state of this member, which may be slightly
-    /// outdated.
+    /// outdated. It may also be newer than the check of the caller, which is therefore repeated.
     public void read(Command command, Caller caller) {
-        onThread(() -> replica.tree().ifPresentOrElse(
+        onThread(() -> replica.tree().filter(_ -> caller.allowed()).ifPresentOrElse(
                 tree -> readNow(tree, command, counting(Action.GET, caller)),
                 () -> run(command, Action.GET, caller)));
     }

@@ -8,6 +8,11 @@ public interface Watcher {
     /// Whether the client has disconnected.
     boolean gone();
 
+    /// Whether the client still has the right to wait.
+    default boolean allowed() {
+        return true;
+    }
+
     /// Selects the events that the client receives.
     Interest interest();
 

@@ -48,6 +48,11 @@ final class WatcherHub {
         }
     }
 
+    /// Ends the waits of clients that have lost their right.
+    void removeDenied() {
+        waiting.stream().filter(watcher -> !watcher.allowed()).toList().forEach(this::remove);
+    }
+
     /// Passes a new event to the clients that are interested in it.
     ///
     /// @param removed the paths of the nodes that were deleted together with the event's node
