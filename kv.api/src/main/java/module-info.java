@@ -13,9 +13,9 @@
 /// - [kv.api.method] passes each call through the member's gate, and wraps services in proxies for
 ///   that. It starts the module's only thread: the loop for calls that bring none.
 /// - [kv.api.spi.memory] has the budgets in which the member and its plugins count memory.
-/// - [kv.api.meter] counts calls, [kv.api.text] formats durations and sizes, and [kv.api.events]
-///   names the events of a cluster. Only kvd's own modules can use these three, and
-///   `kv.api.method`.
+/// - [kv.api.meter] counts calls, [kv.api.shedding] orders their queues, [kv.api.text] formats
+///   durations and sizes, and [kv.api.events] names the events of a cluster. Only kvd's own modules
+///   can use these four, and `kv.api.method`.
 ///
 /// Not here: implementations of the services, sockets, and gRPC stubs, which would split this
 /// module's packages and tie every module to one gRPC library.
@@ -63,6 +63,7 @@ module kv.api {
             kv.plugin.storage.mapdb, kv.plugin.storage.rocksdb;
     exports kv.api.report to kv.store, kv.client, kv.member, kv.server, kv.shell, kv.admin,
             kv.daemon;
+    exports kv.api.shedding to kv.member, kv.plugin.protocol.http2;
     exports kv.api.text to kv.admin, kv.client, kv.daemon, kv.member, kv.server, kv.shell,
             kv.transport, kv.plugin.auth.oidc, kv.plugin.protocol.http2;
 

@@ -83,6 +83,11 @@ public enum ReadLane {
             return call == OWN || lane == PASSWORD ? "member" : call.peer();
         }
 
+        /// How many reads this is for the order of the queue: none if it has begun or is given up.
+        int count() {
+            return begun || call.cancelled() ? 0 : 1;
+        }
+
         @Override
         public void run() {
             work.run();

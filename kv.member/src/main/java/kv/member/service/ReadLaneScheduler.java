@@ -1,9 +1,14 @@
 package kv.member.service;
 
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import kv.api.shedding.ServiceOrder;
+import kv.api.shedding.ServiceOrder.Waiting;
 import kv.member.loop.Clock;
 import kv.member.loop.FairQueue;
 
@@ -13,9 +18,9 @@ import kv.member.loop.FairQueue;
 /// One extra thread is kept for a client that has no task in the lane while all other threads are
 /// busy. So a client that floods the lane does not delay another's occasional read.
 ///
-/// Among the tasks of one client, those that continue a response come first. [ReadOrder] chooses
-/// among the others.
-final class ReadLaneScheduler {
+/// Among the tasks of one client, those that continue a response come first. A [ServiceOrder]
+/// chooses among the others.
+public final class ReadLaneScheduler {
 
     /// A client with fewer waiting tasks than this may still add tasks when other clients have
     /// filled the queue, up to twice its limit.
@@ -27,14 +32,15 @@ final class ReadLaneScheduler {
     private final Clock clock;
     /// The tasks that wait for a thread. This object's lock guards this field and the following
     /// ones.
-    private final FairQueue<ReadLane.Task> waiting = new FairQueue<>();
-    private final ReadOrder order = new ReadOrder();
+    private final FairQueue<Waiting<ReadLane.Task>> waiting = new FairQueue<>();
+    /// For each client that has waiting tasks.
+    private final Map<String, ServiceOrder<ReadLane.Task>> orders = new HashMap<>();
     /// The client of each running task.
     private final List<String> runningClients = new ArrayList<>();
     private boolean closed;
 
     /// @param threads must be able to run one task more at once than `threadCount`
-    ReadLaneScheduler(ReadLane lane, int threadCount, Executor threads, Clock clock) {
+    public ReadLaneScheduler(ReadLane lane, int threadCount, Executor threads, Clock clock) {
         this.threadCount = threadCount;
         this.maxWaiting = lane.maxWaiting();
         this.threads = threads;
@@ -44,7 +50,7 @@ final class ReadLaneScheduler {
     /// Runs a task now, or queues it fairly. The task must not throw.
     ///
     /// @throws RejectedExecutionException if too many tasks wait
-    void execute(ReadLane.Task task) {
+    public void execute(ReadLane.Task task) {
         if (tryStartOrEnqueue(task)) {
             threads.execute(() -> runTasks(task));
         }
@@ -62,10 +68,14 @@ final class ReadLaneScheduler {
             runningClients.add(client);
             return true;
         }
+        long nowNs = clock.nowNs();
+        Waiting<ReadLane.Task> entry = orders
+                .computeIfAbsent(client, unused -> new ServiceOrder<>(ReadLane.Task::count, nowNs))
+                .onArrival(task, task.call().deadlineNs(), nowNs);
         if (task.begun()) {
-            waiting.addFirst(client, task);
+            waiting.addFirst(client, entry);
         } else {
-            waiting.add(client, task);
+            waiting.add(client, entry);
         }
         return false;
     }
@@ -84,17 +94,29 @@ final class ReadLaneScheduler {
         if (waiting.size() > 0) {
             waiting.charge(finished.client(), tookNs);
         }
-        if (waiting.size(finished.client()) > 0 && finished.call().cancelled()) {
-            order.onGivenUp(finished.client());
+        ServiceOrder<ReadLane.Task> order = orders.get(finished.client());
+        if (order != null && finished.call().cancelled()) {
+            order.onGivenUp();
+        } else if (order != null) {
+            order.onProgress(finished.count());
         }
-        if (closed || runningClients.size() >= threadCount) {
+        if (closed || runningClients.size() >= threadCount || waiting.size() == 0) {
             return null;
         }
-        ReadLane.Task next = waiting.poll(order::takeNext);
-        if (next != null) {
-            runningClients.add(next.client());
-        }
+        ReadLane.Task next = waiting.poll(this::takeNext).request();
+        runningClients.add(next.client());
         return next;
+    }
+
+    private Waiting<ReadLane.Task> takeNext(Deque<Waiting<ReadLane.Task>> reads) {
+        ReadLane.Task first = reads.getFirst().request();
+        if (reads.size() == 1) {
+            orders.remove(first.client());
+        } else if (first.count() > 0
+                && orders.get(first.client()).next(reads, clock.nowNs()) == reads.getLast()) {
+            return reads.removeLast();
+        }
+        return reads.removeFirst();
     }
 
     /// Starts no more tasks.

@@ -41,7 +41,11 @@ class ReadLaneSchedulerTest implements Clock {
     private static CallContext callOf(String client) {
         return (CallContext) Proxy.newProxyInstance(CallContext.class.getClassLoader(),
                 new Class<?>[] {CallContext.class},
-                (proxy, method, arguments) -> method.getName().equals("peer") ? client : false);
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "peer" -> client;
+                    case "deadlineNs" -> Long.MAX_VALUE;
+                    default -> false;
+                });
     }
 
     private void read(String client, long tookNs, int count) {
@@ -107,6 +111,17 @@ class ReadLaneSchedulerTest implements Clock {
         hash.run();
         runAll();
         assertEquals(1_003, served.size());
+    }
+
+    @Test
+    void aBegunResponseGoesBeforeItsClientsOtherReads() {
+        for (String name : List.of("a", "b", "c", "d", "piece")) {
+            lane.execute(new ReadLane.Task(ReadLane.LARGE, callOf("a:1"), name.equals("piece"),
+                    () -> served.add(name)));
+        }
+        runAll();
+
+        assertEquals(List.of("a", "piece", "c", "d", "b"), served);
     }
 
     @Test

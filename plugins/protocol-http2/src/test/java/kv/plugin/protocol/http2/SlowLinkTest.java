@@ -1,12 +1,15 @@
 package kv.plugin.protocol.http2;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.mvccpb.KeyValue;
@@ -85,45 +88,22 @@ class SlowLinkTest {
     }
 
     @Test
-    void responsesTakeTurnsUnlessOneWithADeadlineIsGivenUp() {
-        assertEquals("abcW".repeat(FRAME_COUNT), frames());
+    void responsesTakeTurnsThoughOneIsGivenUp() {
+        assertEquals("abcW".repeat(FRAME_COUNT), frames("grpc-timeout", "1M"));
     }
 
     @Test
-    void thenTheLatestDeadlineGoesFirstAndTheOthersKeepAShare() {
-        String order = frames("grpc-timeout", "1M");
-
-        assertEquals("cba", lastFrames(order).replace("W", ""), order);
-        assertEquals('a', order.charAt(order.length() - 1), "W is not last: " + order);
-    }
-
-    @Test
-    void aNewResponseWaitsForTheOneThatIsBeingSent() {
+    void whenTimeIsShortOneResponseGoesAfterTheOtherAndAWatchKeepsItsShare() {
         client.send(Frames.frame(4, 0, 0, Frames.bytes(STREAM_WINDOWS_OF_A_MEBIBYTE)));
-        final int newest = list("grpc-timeout", "3H");
-        final Reply<RangeResponse> newestReply = replies.remove();
         list(); // fills the socket's queue
-        int cancelled = list("grpc-timeout", "1M");
-        final int waiting = list("grpc-timeout", "1H");
-        final int begun = list("grpc-timeout", "2H");
+        Map<Integer, String> names = Map.of(list("grpc-timeout", "1S"), "a",
+                list("grpc-timeout", "2S"), "b", list("grpc-timeout", "3S"), "c", list(), "W");
         answerIntoFullSocket();
-        cancel(cancelled);
-        client.drainSocketOnce(); // makes room for a part of one response
+        LockSupport.parkNanos(Duration.ofMillis(100).toNanos()); // the link carries nothing
 
-        newestReply.complete(RESPONSE);
+        String order = receiveAll(names);
 
-        assertEquals("bca", lastFrames(receiveAll(Map.of(waiting, "a", begun, "b", newest, "c"))));
-    }
-
-    @Test
-    void responsesTakeTurnsAgainOnceNoneWaits() {
-        frames("grpc-timeout", "1M");
-
-        assertEquals("abcW".repeat(FRAME_COUNT), frames());
-    }
-
-    /// Keeps only the last frame of each response.
-    private static String lastFrames(String order) {
-        return order.replaceAll("(.)(?=.*\\1)", "");
+        assertEquals(3, order.replace("W", "").replaceAll("(.)\\1+", "$1").length(), order);
+        assertTrue(order.substring(0, 4).contains("W"), order);
     }
 }

@@ -32,7 +32,7 @@ final class Outbound implements Runnable {
     /// Streams that have queued bytes and an open window, in the order in which they send. A stream
     /// that ends is removed immediately. Otherwise a client that keeps the connection's window
     /// closed could add ended streams without limit.
-    private final SendOrder waiting = new SendOrder();
+    private final SendOrder waiting = new SendOrder(System.nanoTime());
     private ByteBuf turn;
     private int bufferBytes = SMALLEST_BUFFER;
     private long window = 0xFFFF;
@@ -184,7 +184,7 @@ final class Outbound implements Runnable {
     void list(Stream stream) {
         Sending sending = stream.sending();
         queued.onStreamChange(sending);
-        if (!sending.isEmpty() && sending.window() > 0 && waiting.add(stream)) {
+        if (!sending.isEmpty() && sending.window() > 0 && waiting.add(stream, System.nanoTime())) {
             touch();
         }
     }
@@ -246,7 +246,7 @@ final class Outbound implements Runnable {
             room((int) bytes).ensureWritable((int) bytes);
         }
         while (maySendFrame()) {
-            Stream stream = waiting.removeNext();
+            Stream stream = waiting.removeNext(System.nanoTime());
             sendFrame(stream);
             list(stream);
         }
@@ -271,6 +271,7 @@ final class Outbound implements Runnable {
         window -= length;
         sending.move(length, out);
         queued.onStreamChange(sending);
+        waiting.onSent(stream, length);
         stream.moved(length);
         stream.sentWaiting(length);
         if (last) {

@@ -3,6 +3,7 @@ package kv.plugin.protocol.http2.connection;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import kv.api.shedding.ServiceOrder;
 import kv.plugin.protocol.http2.header.Fields;
 
 /// The send side of one stream: its flow-control window, the queued bytes, and what ends the
@@ -12,6 +13,9 @@ final class Sending {
     /// The heap of a queued piece besides its bytes.
     private static final int PIECE_BYTES = 96;
 
+    /// For [SendOrder]: the entry of a large response with a deadline, and whether it goes first.
+    ServiceOrder.Waiting<Stream> entry;
+    boolean chosen;
     /// Size of the send window in bytes. It becomes negative if the client lowers its initial
     /// window size.
     private long window;

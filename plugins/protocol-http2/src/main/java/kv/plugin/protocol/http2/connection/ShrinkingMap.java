@@ -20,9 +20,10 @@ final class ShrinkingMap<K, V> {
         return entries.get(key);
     }
 
-    void put(K key, V value) {
-        entries.put(key, value);
-        peakSize = Math.max(peakSize, entries.size());
+    /// Returns the previous value; null if there was none.
+    V put(K key, V value) {
+        peakSize = Math.max(peakSize, entries.size() + 1);
+        return entries.put(key, value);
     }
 
     /// Returns null if the key is missing.

@@ -106,6 +106,11 @@ public abstract class Stream {
         return Long.MAX_VALUE;
     }
 
+    /// The bytes of the response that are known and not sent yet.
+    protected long unsentBytes() {
+        return sending.bytes();
+    }
+
     /// Called when the deadline has passed and the stream is still open.
     protected void expired() {
         // nothing to do: by default a response has no deadline

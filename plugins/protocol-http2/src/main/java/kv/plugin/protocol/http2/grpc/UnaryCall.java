@@ -133,6 +133,11 @@ final class UnaryCall<Q extends MessageLite, R extends MessageLite> extends Call
     }
 
     @Override
+    protected long unsentBytes() {
+        return super.unsentBytes() + missingBytes;
+    }
+
+    @Override
     protected void sentWaiting(int bytes) {
         if (backlog != null) {
             backlog.remove(bytes);
