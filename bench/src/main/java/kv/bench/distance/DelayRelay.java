@@ -12,30 +12,40 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 import kv.bench.contest.LoopbackPorts;
 
-/// Forwards TCP connections on loopback with a delay, at any bandwidth. Thread-safe.
+/// Forwards TCP connections on loopback with a delay and a bandwidth. Thread-safe.
 final class DelayRelay implements AutoCloseable {
 
-    private static final int BUFFER_BYTES = 256 << 10;
+    /// A link queues this much. Then the sender has to wait.
+    private static final long QUEUE_NS = Duration.ofMillis(100).toNanos();
 
     private final ServerSocket listener =
             new ServerSocket(LoopbackPorts.findFree(), 256, InetAddress.getLoopbackAddress());
     private final URI target;
     private final long delayNs;
+    private final Bandwidth toTarget;
+    private final Bandwidth fromTarget;
 
     /// @param bytes empty at the end of the stream
     private record Chunk(long dueNs, byte[] bytes) {
     }
 
     /// @param target the URL of a server on loopback
-    DelayRelay(String target, Duration roundTrip) throws IOException {
+    DelayRelay(String target, Spread spread) throws IOException {
         this.target = URI.create(target);
-        delayNs = roundTrip.toNanos() / 2;
+        delayNs = spread.roundTrip().toNanos() / 2;
+        toTarget = new Bandwidth(spread.bytesPerSecond());
+        fromTarget = new Bandwidth(spread.bytesPerSecond());
         start(this::accept);
     }
 
     /// The URL that leads to the target.
     String url() {
         return target.getScheme() + "://127.0.0.1:" + listener.getLocalPort();
+    }
+
+    /// The bytes of both directions so far.
+    long carriedBytes() {
+        return toTarget.carriedBytes() + fromTarget.carriedBytes();
     }
 
     private static void start(Runnable task) {
@@ -55,23 +65,23 @@ final class DelayRelay implements AutoCloseable {
     private void connect(Socket near) throws IOException {
         try {
             var far = new Socket(InetAddress.getLoopbackAddress(), target.getPort());
-            forward(near, far);
-            forward(far, near);
+            forward(near, far, toTarget);
+            forward(far, near, fromTarget);
         } catch (IOException refused) {
             near.close();
             throw refused;
         }
     }
 
-    private void forward(Socket from, Socket to) throws IOException {
+    private void forward(Socket from, Socket to, Bandwidth bandwidth) throws IOException {
         to.setTcpNoDelay(true);
         BlockingQueue<Chunk> link = new LinkedBlockingQueue<>();
-        start(() -> receive(from, link));
+        start(() -> receive(from, link, bandwidth));
         start(() -> send(link, to));
     }
 
-    private void receive(Socket from, BlockingQueue<Chunk> link) {
-        byte[] buffer = new byte[BUFFER_BYTES];
+    private void receive(Socket from, BlockingQueue<Chunk> link, Bandwidth bandwidth) {
+        byte[] buffer = new byte[bandwidth.pieceBytes()];
         int count = 1;
         while (count > 0) {
             try {
@@ -79,16 +89,22 @@ final class DelayRelay implements AutoCloseable {
             } catch (IOException cut) {
                 count = 0;
             }
-            link.add(new Chunk(System.nanoTime() + delayNs, Arrays.copyOf(buffer, count)));
+            long leftNs = bandwidth.carry(count);
+            link.add(new Chunk(leftNs + delayNs, Arrays.copyOf(buffer, count)));
+            waitUntil(leftNs - QUEUE_NS);
+        }
+    }
+
+    private static void waitUntil(long dueNs) {
+        while (dueNs - System.nanoTime() > 0) {
+            LockSupport.parkNanos(dueNs - System.nanoTime());
         }
     }
 
     private static void send(BlockingQueue<Chunk> link, Socket to) {
         try (to) {
             for (Chunk next = link.take(); next.bytes().length > 0; next = link.take()) {
-                while (next.dueNs() - System.nanoTime() > 0) {
-                    LockSupport.parkNanos(next.dueNs() - System.nanoTime());
-                }
+                waitUntil(next.dueNs());
                 to.getOutputStream().write(next.bytes());
             }
         } catch (IOException | InterruptedException cut) {

@@ -14,7 +14,8 @@ import picocli.CommandLine.Spec;
 /// The command `bench distance`.
 @Command(
         name = "distance",
-        description = "Compares kvd with a peer across zones and regions, and on slow volumes.",
+        description = "Compares kvd with a peer across zones and regions, on slow volumes and over"
+                + " thin links.",
         mixinStandardHelpOptions = true,
         showDefaultValues = true,
         defaultValueProvider = Contest.OnceOnDisk.class)
@@ -24,7 +25,7 @@ public final class DistanceCommand implements Callable<Integer> {
     private Contest contest;
 
     @Option(names = "--only", split = ",", description = "Where the members are.",
-            defaultValue = "zones,regions,volumes")
+            defaultValue = "zones,regions,volumes,mbit10,mbit100")
     private List<Spread> spreads;
 
     @Option(names = "--seconds", description = "Length of each load, and of its warm-up.",
@@ -39,7 +40,11 @@ public final class DistanceCommand implements Callable<Integer> {
         Duration time = Duration.ofSeconds(seconds);
         return contest.run(spec.commandLine().getOut(), spec.commandLine().getErr(),
                 spreads.stream().<Contest.Trial>map(spread -> turn -> {
-                    new DistanceTrial(spread, time, turn).run();
+                    if (spread.isThin()) {
+                        new ThinLinkTrial(spread, time, turn).run();
+                    } else {
+                        new DistanceTrial(spread, time, turn).run();
+                    }
                     if (spread == Spread.VOLUMES && !contest.isPeer(turn)) {
                         new SlowVolumeTrial(time, turn).run();
                     }

@@ -58,7 +58,7 @@ record DistanceTrial(Spread spread, Duration time, Contest.Turn turn) {
             if (spread.syncDelay().isPositive()) {
                 member.delaySyncs(spread.syncDelay());
             }
-            var relay = new DelayRelay(member.peerUrl(), spread.roundTrip());
+            var relay = new DelayRelay(member.peerUrl(), spread);
             member.advertisePeerUrl(relay.url());
             return relay;
         } catch (IOException failed) {
@@ -110,7 +110,7 @@ record DistanceTrial(Spread spread, Duration time, Contest.Turn turn) {
         try (ServerCluster one = ServerCluster.launch(turn.binary(),
                 turn.directory().resolve("far"), 1, member -> member.secure(certificates))
                 .healthy();
-                var relay = new DelayRelay(one.endpoints().getFirst(), spread.roundTrip());
+                var relay = new DelayRelay(one.endpoints().getFirst(), spread);
                 var far =
                         new ApiServerConnections(List.of(relay.url()), certificates.clientTls())) {
             double ms = new ClosedLoop(far, time).medianMs(FAR_WRITERS, "KV/Put", puts(LARGE));
