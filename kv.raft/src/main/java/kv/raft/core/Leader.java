@@ -281,7 +281,7 @@ final class Leader implements Role {
 
     @Override
     public void reportUnreachable(long peer) {
-        tracker.progress(peer).filter(Progress::isReplicating).ifPresent(Progress::becomeProbe);
+        tracker.progress(peer).filter(Progress::isReplicating).ifPresent(Progress::suspectLoss);
     }
 
     @Override

@@ -193,12 +193,20 @@ final class Replicator {
             return false;
         }
         switch (progress.state()) {
-            case Probe probe -> progress.becomeReplicate();
+            case Probe probe -> resumeAfterProbe(progress);
             case Refused refused -> progress.becomeReplicate();
             case Replicate replicate -> progress.inflights().freeTo(index);
             case Snapshot snapshot -> resumeAfterSnapshot(progress);
         }
         return true;
+    }
+
+    /// The acknowledgement of an earlier message ends no probe: the entries after it would be sent
+    /// again, although they may be under way.
+    private static void resumeAfterProbe(Progress progress) {
+        if (progress.match() + 1 == progress.next()) {
+            progress.becomeReplicate();
+        }
     }
 
     /// Resumes sending entries when the leader's log contains the next entry for the member, even

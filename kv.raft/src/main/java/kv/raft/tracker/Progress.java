@@ -9,7 +9,8 @@ import kv.raft.tracker.ProgressState.Snapshot;
 ///
 /// - `0 <= match < next`: the member holds everything up to `match` durably; `next` is the next
 ///   entry to send.
-/// - Probe: one message at a time; then `paused` until the member responds.
+/// - Probe: one message at a time; then `paused` until the member responds. While entries may be
+///   under way, the message is empty.
 /// - Replicate: entries between `match` and `next` are sent but not acknowledged.
 /// - Snapshot: `next` is the index after the snapshot.
 /// - Refused: the member has lost acknowledged entries, so its log ends below `match`. `match` does
@@ -133,9 +134,9 @@ public final class Progress {
         paused = true;
     }
 
-    /// Whether the window of a replicating member is full.
+    /// Whether no more entries may be under way. A probed member's window holds one message.
     public boolean isWindowFull() {
-        return inflights.isFull();
+        return isProbing() ? inflights.count() > 0 : inflights.isFull();
     }
 
     /// Whether the member should get this commit index: it was not sent yet, and the member can
@@ -147,15 +148,13 @@ public final class Progress {
     /// Called after an append was sent.
     public void sent(int entries, long bytes, long commit) {
         sentCommit = Math.max(sentCommit, commit);
-        if (isReplicating()) {
-            if (entries > 0) {
-                next += entries;
-                inflights.add(next - 1, bytes);
-            }
-            paused = inflights.isFull();
-        } else {
-            paused = true;
+        if (entries > 0) {
+            inflights.add(next + entries - 1, bytes);
         }
+        if (isReplicating()) {
+            next += entries;
+        }
+        paused = !isReplicating() || inflights.isFull();
     }
 
     /// Called when the member has acknowledged everything up to `index`. Returns whether `match`
@@ -187,6 +186,7 @@ public final class Progress {
             }
             next = Math.max(Math.min(rejected, hint + 1), match + 1);
             paused = false;
+            inflights.clear();
         }
         sentCommit = Math.min(sentCommit, next - 1);
         return true;
@@ -243,6 +243,13 @@ public final class Progress {
         enter(PROBE);
         next = Math.max(match, from) + 1;
         sentCommit = Math.min(sentCommit, next - 1);
+    }
+
+    /// Called when a message may have been lost. Starts to probe after the last entry that was
+    /// sent, because the entries may still arrive.
+    public void suspectLoss() {
+        state = PROBE;
+        paused = false;
     }
 
     /// Called when a snapshot did not arrive. Starts to probe after the last acknowledged entry.
