@@ -425,7 +425,7 @@ public final class Member {
     /// The loops of raft, apply and log, in the order in which one thread runs them.
     /// Committed entries do not wait for the sync of later ones.
     public List<Loop> loopsOfOneThread() {
-        return List.of(loops.raft(), loops.apply(), loops.wal());
+        return List.of(loops.raft(), loops.apply(), loops.walAfterApply());
     }
 
     /// The loops that the thread of the storage engine runs: its own, and the periodic tasks.

@@ -31,7 +31,9 @@ import kv.member.consensus.apply.EngineLoop;
 import kv.member.consensus.apply.EngineMeter;
 import kv.member.consensus.command.RequestIds;
 import kv.member.loop.Clock;
+import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
+import kv.member.loop.YieldingLoop;
 import kv.member.storage.snapshot.RetiredEngines;
 import kv.member.storage.snapshot.SnapshotGate;
 import kv.member.storage.snapshot.SnapshotInstall;
@@ -69,6 +71,7 @@ public final class MemberLoops {
     private final MvccStore store;
     private final RaftLoop raft;
     private final WalLoop wal;
+    private final Loop walAfterApply;
     private final ApplyLoop apply;
     private final EngineLoop engine;
     private final Peers peers;
@@ -105,6 +108,7 @@ public final class MemberLoops {
                 world.interceptor().outputs(outputs), state.proposalRegistry(), wakeups.raft());
         wal = new WalLoop(recoveredLog.wal(), raft::tell, MemberMetrics.logWrites(world),
                 MemberMetrics.logSyncs(world), wakeups.wal());
+        walAfterApply = new YieldingLoop(wal, () -> store.view().appliedIndex());
         apply = new ApplyLoop(new ApplyLoop.Parts(state.store(), state.cluster(),
                 state.alarms(), state.tokens(), state.proposalRegistry(),
                 new CommandMeter(world.metrics(), state.meters())),
@@ -216,6 +220,16 @@ public final class MemberLoops {
     /// The number of entries that are committed and not yet applied. Any thread.
     long backlog() {
         return raft.commitIndex() - store.view().appliedIndex();
+    }
+
+    /// How long kvd-apply needs for the backlog and one more entry; see [ApplyLoop#waitNs].
+    long applyWaitNs() {
+        return apply.waitNs(raft.commitIndex() + 1);
+    }
+
+    /// The loop of the log, for a thread that also applies entries.
+    public Loop walAfterApply() {
+        return walAfterApply;
     }
 
     SnapshotInstall install() {
@@ -356,11 +370,6 @@ public final class MemberLoops {
         @Override
         public long delayNs(long leader) {
             return peers.roundTripNs(leader) + wal.syncNs();
-        }
-
-        @Override
-        public long applyWaitNs() {
-            return apply.waitNs(consensus.commitIndex() + 1);
         }
 
         @Override

@@ -1,10 +1,12 @@
 package kv.member;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleSupplier;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageException;
+import kv.member.consensus.command.WriteAdmission;
 import kv.member.loop.LatencyBySuccess;
 import kv.member.loop.Stopwatch;
 import kv.member.service.lease.expiry.LeaseLoop;
@@ -46,6 +48,12 @@ final class MemberMetrics {
         counter(registry, "kvd_proposals_repeated_total",
                 "The total number of proposals that were lost with a leader and queued again.",
                 () -> loops.raft().state().proposalsRepeated());
+        for (WriteAdmission.Reason reason : WriteAdmission.Reason.values()) {
+            registry.counter("kvd_proposals_refused_total",
+                    "The total number of writes that were refused in an overload.",
+                    Map.of("reason", reason.name().toLowerCase(Locale.ROOT)),
+                    () -> state.proposalRegistry().admission().refusalCount(reason));
+        }
         counter(registry, "etcd_server_slow_read_indexes_total",
                 "The total number of pending read indexes not in sync with leader's or timed out "
                         + "read index requests.", () -> loops.raft().state().readsAskedAgain());

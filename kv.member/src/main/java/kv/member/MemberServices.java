@@ -213,8 +213,8 @@ public final class MemberServices {
                 state.proposalRegistry(), () -> state.alarms().raised(AlarmType.NOSPACE));
         var proposer = new Proposer(new RequestIds(state.id(), world.clock().unixMs()),
                 state.proposalRegistry(), world.interceptor().proposals(loops.raft()::propose),
-                world.clock(), callers, new Proposer.Limits(
-                        loops::backlog, config.limits().maxRequestBytes(), timeoutNs, check));
+                world.clock(), callers, new Proposer.Limits(loops::backlog, loops::applyWaitNs,
+                        config.limits().maxRequestBytes(), timeoutNs, check));
         return new ServiceContext(proposer, callers,
                 new Reads(loops.raft(), loops.apply(), world.clock(), timeoutNs,
                         world.memory().plannedBytes(MemoryShare.REQUESTS)), pool,
@@ -435,7 +435,7 @@ public final class MemberServices {
         LimitConfig limits = config.limits();
         return new ReplicatedKv(context, new ReplicatedKv.Limits(limits.maxTxnOps(),
                 limits.maxRequestBytes(), quota, new PrefixQuotaCheck(context,
-                        state.store().quotas(), state.proposalRegistry().budget()),
+                        state.store().quotas(), state.proposalRegistry().admission()),
                 state.meters()));
     }
 

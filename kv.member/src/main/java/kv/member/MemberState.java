@@ -12,10 +12,10 @@ import kv.member.consensus.RaftView;
 import kv.member.consensus.RecoveredLog;
 import kv.member.consensus.apply.Alarms;
 import kv.member.consensus.command.KeyCounts;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.RequestMeters;
 import kv.member.consensus.command.SlowRequests;
+import kv.member.consensus.command.WriteAdmission;
 import kv.member.service.Headers;
 import kv.member.service.auth.token.TokenOptions;
 import kv.member.service.auth.token.Tokens;
@@ -80,16 +80,16 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
 
     private static MemberState of(ServerConfig config, MemberEnvironment world,
             RecoveredLog recoveredLog, Engines engines, MvccStore store, Headers headers) {
-        ProposalBudget budget =
-                new ProposalBudget(world.memory().plannedBytes(MemoryShare.PROPOSALS));
-        world.memory().addUsageMeter(MemoryShare.PROPOSALS, budget::usedBytes);
+        WriteAdmission admission =
+                new WriteAdmission(world.memory().plannedBytes(MemoryShare.PROPOSALS));
+        world.memory().addUsageMeter(MemoryShare.PROPOSALS, admission::usedBytes);
         return new MemberState(recoveredLog, engines, store,
                 new Cluster(store.view().tables(),
                         new LearnerLimit(config.limits().maxLearners())),
                 new Alarms(store.view().tables()),
                 TokenOptions.open(config.auth(), world.clock(), new SecureRandom(),
                         recoveredLog.wal().lastIndex()), headers,
-                new ProposalRegistry(budget),
+                new ProposalRegistry(admission),
                 new RequestMeters(world.clock(), new KeyCounts(world.metrics()), new SlowRequests(
                         world.metrics(), config.limits().slowApplyNs())));
     }

@@ -1,6 +1,7 @@
 package kv.client.advice;
 
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.client.cluster.MemberView;
 import kv.client.metrics.Scrape;
@@ -21,16 +22,27 @@ final class ShortageRules {
     static Stream<Advice> overloadedMembers(Evidence evidence) {
         return Stream.of("reads", "writes", "logins").flatMap(kind ->
                 evidence.each((member, metrics) -> hasShortage(metrics, kind)
-                        ? Optional.of(overload(evidence, member, kind)) : Optional.empty()));
+                        ? Optional.of(overload(evidence, member, kind, metrics))
+                        : Optional.empty()));
     }
 
-    private static Advice overload(Evidence evidence, MemberView member, String kind) {
+    private static Advice overload(
+            Evidence evidence, MemberView member, String kind, Scrape metrics) {
         String example = holder(evidence, member, kind)
                 .map(call -> " One of them was " + call + ".").orElse("");
         return Advice.of(Advice.Level.WARNING, member.shownName() + " was overloaded in the last"
-                + " ten minutes, and had no time for some " + kind + "." + example,
+                + " ten minutes, and had no time for some " + kind + "." + example
+                + (kind.equals("writes") ? refusedWrites(metrics) : ""),
                 "Find the busiest client and limit it, or add capacity; see"
                         + " docs/recovery.md#a-member-is-overloaded.", "kvsh top --clients");
+    }
+
+    private static String refusedWrites(Scrape metrics) {
+        String counts = metrics.by("reason", "kvd_proposals_refused_total", labels -> true)
+                .entrySet().stream().filter(count -> count.getValue() > 0)
+                .map(count -> count.getValue().longValue() + " for " + count.getKey())
+                .collect(Collectors.joining(", "));
+        return counts.isEmpty() ? "" : " Since its start, it has refused " + counts + ".";
     }
 
     private static Optional<String> holder(Evidence evidence, MemberView member, String resource) {

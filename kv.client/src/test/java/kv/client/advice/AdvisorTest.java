@@ -127,6 +127,17 @@ class AdvisorTest {
     }
 
     @Test
+    void namesWhyWritesWereRefused() {
+        assertAdvice(Level.WARNING, "some writes. Since its start, it has refused 2 for memory, 30"
+                + " for queue_deadline.", local("""
+                kvd_client_capacity_shortage{resource="writes"} 1
+                kvd_proposals_refused_total{reason="apply_backlog"} 0
+                kvd_proposals_refused_total{reason="memory"} 2
+                kvd_proposals_refused_total{reason="queue_deadline"} 30
+                """));
+    }
+
+    @Test
     void doesNotWarnOfClientsThatFitOrOfMembersWithoutAKnownLimit() {
         assertEquals(List.of(), Advisor.advise(ofThreeMembers(capacity("watchers", 80, 100),
                 capacity("watchers", 10, 100), capacity("streams", 110, 100))));

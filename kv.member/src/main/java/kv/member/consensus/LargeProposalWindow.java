@@ -1,12 +1,15 @@
 package kv.member.consensus;
 
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.WindowSize;
+import kv.member.consensus.command.WriteAdmission;
 import kv.member.loop.FairQueue;
+import kv.member.loop.SustainedDuration;
 
 /// Throttles the large commands of clients, and queues them fairly by their size. A command is also
 /// large if it visits many keys. Confined to kvd-raft. Large commands wait
@@ -16,49 +19,53 @@ import kv.member.loop.FairQueue;
 ///   commands. Small commands alone can keep the engine behind, so a window still starts twice a
 ///   second.
 ///
-/// A waiting command is refused once it has less time left than it would need ([QueuePace]), so
-/// that the window goes to commands that can still succeed.
+/// A started command occupies the window until it has a result or is known to be lost. One that is
+/// only slow still takes the links and disks.
 final class LargeProposalWindow {
 
     private static final int MAX_SMALL_BYTES = 4 << 10;
     /// With this size for each visited key, a window takes some tens of milliseconds to apply.
     private static final int BYTES_PER_VISITED_KEY = 16;
-    /// The number of visited keys is an upper bound, so it never takes the whole window.
-    private static final long MAX_VISIT_BYTES = WindowSize.MIN_BYTES / 4;
-    /// A started proposal that is this late no longer occupies the window, because it may have been
-    /// lost. It is also the longest that proposals wait for the storage engine.
+    /// The longest that proposals wait for the storage engine.
     private static final long MAX_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long ENGINE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final BooleanSupplier engineBehind;
-    private final Admission admission;
+    private final LoadShedding shedding;
     private final WindowSize size;
     private final FairQueue<PendingProposal> waiting = new FairQueue<>();
-    private final Queue<StartedProposal> window = new ArrayDeque<>();
+    private long waitingBytes;
+    /// The proposal that has arrived last; null while none waits.
+    private PendingProposal newest;
+    private final Deque<StartedProposal> window = new ArrayDeque<>();
     private long windowBytes;
     /// When a proposal was last started, or the queue was last seen empty.
     private long lastStartNs;
     private long nextCheckNs = Long.MAX_VALUE;
-    private final QueuePace pace = new QueuePace();
+    /// How long proposals take from their start to their result, since the queue was last empty.
+    private final SustainedDuration resultTime = new SustainedDuration();
+    /// One proposal is timed after the other, so that a pause of the disk or a failover counts only
+    /// once. Null between two measurements.
+    private StartedProposal timed;
 
     /// Decides whether a waiting proposal may still start.
-    interface Admission {
+    interface LoadShedding {
 
-        /// Fails a proposal that is given up or would end too late.
+        /// Fails a proposal that is given up, or that [WriteAdmission#checkWaiting] refuses.
         ///
-        /// @param expectedNs how long the proposal would take if it started now
         /// @return whether the proposal has a result now
-        boolean drops(PendingProposal proposal, long expectedNs, long nowNs);
+        boolean drops(PendingProposal proposal, long resultNs, long drainNs,
+                PendingProposal newest, long nowNs);
     }
 
     /// @param heldBytes what the window held when the proposal had entered it
     private record StartedProposal(PendingProposal proposal, long atNs, long heldBytes) {
     }
 
-    LargeProposalWindow(BooleanSupplier engineBehind, Admission admission, WindowSize size) {
+    LargeProposalWindow(BooleanSupplier engineBehind, LoadShedding shedding, WindowSize size) {
         this.size = size;
         this.engineBehind = engineBehind;
-        this.admission = admission;
+        this.shedding = shedding;
     }
 
     /// Whether a proposal must pass this window.
@@ -67,29 +74,54 @@ final class LargeProposalWindow {
                 && weightBytes(proposal) > MAX_SMALL_BYTES;
     }
 
+    /// The number of visited keys is an upper bound, so it takes at most the smallest window.
     private static long weightBytes(PendingProposal proposal) {
         return Math.max(proposal.payload().sizeBytes(),
-                Math.min(proposal.visitedKeyCount() * BYTES_PER_VISITED_KEY, MAX_VISIT_BYTES));
+                Math.min(proposal.visitedKeyCount() * BYTES_PER_VISITED_KEY, WindowSize.MIN_BYTES));
     }
 
-    /// Removes the answered and the overdue proposals from the window. Called first in each turn.
+    /// Removes the answered proposals from the window. Called first in each turn.
     void releaseFinished(long nowNs) {
-        while (!window.isEmpty() && (window.element().proposal().answered()
-                || nowNs - window.element().atNs() > MAX_WAIT_NS + size.allowedNs())) {
+        while (!window.isEmpty() && window.element().proposal().answered()) {
             StartedProposal oldest = window.remove();
-            windowBytes -= weightBytes(oldest.proposal());
-            size.onFinished(oldest.heldBytes(), nowNs - oldest.atNs());
+            PendingProposal proposal = oldest.proposal();
+            windowBytes -= weightBytes(proposal);
+            long tookNs = nowNs - oldest.atNs();
+            size.onFinished(oldest.heldBytes(), tookNs, proposal.timeLeftNs(proposal.startNs()));
+            if (oldest == timed) {
+                // After a pause that outlasts the timeout, the next one would measure its rest.
+                resultTime.add(nowNs - proposal.deadlineNs() < 0 ? tookNs : 0);
+                timed = null;
+            }
+        }
+        if (!window.isEmpty() && wasApplied(window.getLast().proposal(), nowNs)) {
+            releaseLost(); // a member's proposals reach the log in their order, or not at all
         }
         if (!hasWaiting()) {
             lastStartNs = nowNs;
-            pace.clear();
+            newest = null;
+            timed = null;
+            resultTime.clear();
         }
-        pace.measure(nowNs);
         nextCheckNs = Long.MAX_VALUE;
+    }
+
+    private static boolean wasApplied(PendingProposal proposal, long nowNs) {
+        return proposal.answered() && proposal.handedTerm() != 0
+                && nowNs - proposal.deadlineNs() < 0;
+    }
+
+    /// Empties the window, because the started proposals are no longer under way.
+    void releaseLost() {
+        window.clear();
+        windowBytes = 0;
+        timed = null;
     }
 
     void add(PendingProposal proposal) {
         waiting.add(proposal.client(), proposal);
+        waitingBytes += weightBytes(proposal);
+        newest = proposal;
     }
 
     /// Moves the waiting proposals that may start now to the queue `ready`.
@@ -98,13 +130,15 @@ final class LargeProposalWindow {
             nextCheckNs = nowNs + ENGINE_CHECK_NS;
             return;
         }
+        boolean timesLast = timed == null;
         while (hasWaiting() && windowBytes < size.bytes()) {
             PendingProposal next = waiting.poll();
             if (!drops(next, nowNs)) {
                 waiting.charge(next.client(), weightBytes(next));
+                waitingBytes -= weightBytes(next);
                 windowBytes += weightBytes(next);
                 window.add(new StartedProposal(next, nowNs, windowBytes));
-                pace.onStart(next, nowNs);
+                timed = timesLast ? window.getLast() : timed;
                 lastStartNs = nowNs;
                 ready.add(next);
             }
@@ -112,11 +146,18 @@ final class LargeProposalWindow {
     }
 
     private boolean drops(PendingProposal proposal, long nowNs) {
-        return admission.drops(proposal, pace.expectedNs(proposal, nowNs), nowNs);
+        long resultNs = resultTime.ns();
+        // A proposal may exceed the window's size, so a round takes at least one.
+        double rounds = (double) (windowBytes + waitingBytes)
+                / Math.max(Math.max(size.bytes(), windowBytes), weightBytes(proposal));
+        long drainNs = (long) (rounds * resultNs);
+        boolean drops = shedding.drops(proposal, resultNs, drainNs, newest, nowNs);
+        waitingBytes -= drops ? weightBytes(proposal) : 0;
+        return drops;
     }
 
     /// Removes the waiting proposals that have timed out, are given up, or would end too late.
-    void removeHopeless(long nowNs) {
+    void shedLoad(long nowNs) {
         waiting.removeIf(proposal -> drops(proposal, nowNs));
     }
 

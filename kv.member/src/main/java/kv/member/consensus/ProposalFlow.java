@@ -22,6 +22,8 @@ final class ProposalFlow {
     private final RaftOutputs outputs;
     private final ConsensusState state;
     private final Outbox outbox;
+    private final ProposalRegistry registry;
+    private final LargeProposalWindow large;
     private final WindowSize windowSize;
     private final ProposalQueue queue;
     private final WaitingProposals waiting;
@@ -34,10 +36,11 @@ final class ProposalFlow {
         this.outputs = outputs;
         this.state = state;
         this.outbox = outbox;
-        this.windowSize = registry.budget().newWindowSize();
-        this.queue =
-                new ProposalQueue(wakeup, outputs::engineBehind, this::dropIfHopeless, windowSize);
-        this.waiting = new WaitingProposals(registry, outputs::timeout);
+        this.registry = registry;
+        this.windowSize = new WindowSize(registry.admission().limitBytes());
+        this.large = new LargeProposalWindow(outputs::engineBehind, this::shed, windowSize);
+        this.queue = new ProposalQueue(wakeup, large);
+        this.waiting = new WaitingProposals(registry, outputs::timeout, this::onProposalFailed);
         this.selfId = node.status().id();
     }
 
@@ -68,8 +71,8 @@ final class ProposalFlow {
     /// @return the number of proposals that no longer wait
     private int offer(List<PendingProposal> batch, long nowNs) {
         int taken = batch.size();
-        batch.removeIf(proposal -> dropIfHopeless(proposal, outputs.applyWaitNs(), nowNs)
-                || refuseIfDeposed(proposal));
+        batch.removeIf(
+                proposal -> waiting.failIfGivenUp(proposal, nowNs) || refuseIfDeposed(proposal));
         if (batch.isEmpty() || submit(batch)) {
             return taken;
         }
@@ -77,19 +80,18 @@ final class ProposalFlow {
         return taken - batch.size();
     }
 
-    /// See [LargeProposalWindow.Admission#drops].
-    private boolean dropIfHopeless(PendingProposal proposal, long expectedNs, long nowNs) {
-        if (proposal.answered() || waiting.failIfGivenUp(proposal, nowNs, this::onProposalFailed)) {
-            return true;
-        }
-        if (proposal.lacksTime(expectedNs, nowNs)) {
-            takeAndRefuse(proposal, ErrorCode.TOO_MANY_REQUESTS);
+    /// See [LargeProposalWindow.LoadShedding#drops].
+    private boolean shed(PendingProposal proposal, long resultNs, long drainNs,
+            PendingProposal newest, long nowNs) {
+        if (!waiting.failIfGivenUp(proposal, nowNs) && registry.admission()
+                .checkWaiting(proposal, resultNs, drainNs, newest, nowNs).isPresent()) {
+            refuse(proposal, ErrorCode.TOO_MANY_REQUESTS);
         }
         return proposal.answered();
     }
 
-    /// Forwards a batch to the leader, or proposes it to the Raft core. Returns false if the batch,
-    /// or what is left of it, must wait.
+    /// Forwards a batch to the leader, or proposes it to the Raft core. Returns false if the batch
+    /// must wait.
     private boolean submit(List<PendingProposal> batch) {
         PendingProposal first = batch.getFirst();
         boolean commands = first.change() == null;
@@ -109,17 +111,11 @@ final class ProposalFlow {
         }
         Outcome outcome = commands ? node.propose(payloads)
                 : node.proposeConfChange(EntryKind.CONF_CHANGE, first.payload(), first.change());
-        if (!(outcome instanceof Outcome.Dropped(Outcome.Reason reason))) {
-            // A membership change is never repeated: its quorum check would be stale.
-            batch.forEach(proposal -> proposal.handOver(term, commands && leader == selfId));
-        } else if (reason == Outcome.Reason.UNCOMMITTED_LIMIT && commands) {
-            batch.stream().filter(proposal -> !proposal.relieves())
-                    .forEach(proposal -> takeAndRefuse(proposal, ErrorCode.TOO_MANY_REQUESTS));
-            batch.removeIf(PendingProposal::answered);
-            return false;
-        } else {
+        if (outcome instanceof Outcome.Dropped) {
             return false;
         }
+        // A membership change is never repeated: its quorum check would be stale.
+        batch.forEach(proposal -> proposal.handOver(term, commands && leader == selfId));
         return true;
     }
 
@@ -128,7 +124,7 @@ final class ProposalFlow {
         if (proposal.leaderTerm() == 0 || proposal.leaderTerm() == node.leadingTerm()) {
             return false;
         }
-        takeAndRefuse(proposal, ErrorCode.LEADER_CHANGED);
+        refuse(proposal, ErrorCode.LEADER_CHANGED);
         return true;
     }
 
@@ -140,18 +136,25 @@ final class ProposalFlow {
         queue.putBack(lost);
     }
 
+    /// Called when messages to a member were lost.
+    void onUnreachable(long peer) {
+        if (peer == node.leader()) {
+            large.releaseLost();
+        }
+    }
+
     /// Called when a snapshot has been installed.
     void onSnapshotInstalled() {
-        waiting.skipped(this::onProposalFailed);
+        waiting.skipped();
     }
 
     /// Fails the proposals that have timed out or are probably lost. Called for each tick.
     void tick(long nowNs) {
-        waiting.tick(nowNs, this::onProposalFailed);
+        waiting.tick(nowNs);
         if (isCutOffFromLeader()) {
-            waiting.failCleanUps(this::onProposalFailed);
+            waiting.failCleanUps();
         }
-        queue.removeHopeless(nowNs);
+        queue.shedLoad(nowNs);
         windowSize.setDelay(outputs.delayNs(node.leader()));
     }
 
@@ -167,12 +170,12 @@ final class ProposalFlow {
 
     /// When the Raft loop must run even without new input; [Long#MAX_VALUE] for never.
     long nextDeadlineNs() {
-        return queue.nextCheckNs();
+        return large.nextCheckNs();
     }
 
     /// Refuses all proposals, because the member is stopping.
     void close() {
-        waiting.takeAll().forEach(proposal -> refuse(proposal, ErrorCode.STOPPED));
+        registry.forEach(proposal -> refuse(proposal, ErrorCode.STOPPED));
         queue.close(this::refuseAsStopped);
     }
 
@@ -189,14 +192,10 @@ final class ProposalFlow {
         outbox.add(proposal.loop(), proposal);
     }
 
-    private void takeAndRefuse(PendingProposal proposal, ErrorCode reason) {
-        if (waiting.take(proposal)) {
-            refuse(proposal, reason);
-        }
-    }
-
     private void refuse(PendingProposal proposal, ErrorCode reason) {
-        proposal.refuse(new KvException(reason));
-        outbox.add(proposal.loop(), proposal);
+        if (waiting.take(proposal)) {
+            proposal.refuse(new KvException(reason));
+            outbox.add(proposal.loop(), proposal);
+        }
     }
 }

@@ -4,10 +4,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kv.member.consensus.command.PendingProposal;
-import kv.member.consensus.command.WindowSize;
 import kv.member.loop.Mailbox;
 import kv.member.loop.Wakeup;
 
@@ -28,10 +26,9 @@ final class ProposalQueue {
     private final Deque<PendingProposal> commands = new ArrayDeque<>();
     private final Deque<PendingProposal> confChanges = new ArrayDeque<>();
 
-    ProposalQueue(Wakeup wakeup, BooleanSupplier engineBehind,
-            LargeProposalWindow.Admission admission, WindowSize windowSize) {
+    ProposalQueue(Wakeup wakeup, LargeProposalWindow large) {
         this.arrived = new Mailbox<>(wakeup);
-        this.large = new LargeProposalWindow(engineBehind, admission, windowSize);
+        this.large = large;
     }
 
     /// Adds a proposal. Any thread.
@@ -89,19 +86,14 @@ final class ProposalQueue {
 
     /// Removes the proposals that have timed out, because their memory is no longer counted, and
     /// the large ones that can no longer succeed.
-    void removeHopeless(long nowNs) {
+    void shedLoad(long nowNs) {
         commands.removeIf(PendingProposal::answered);
         confChanges.removeIf(PendingProposal::answered);
-        large.removeHopeless(nowNs);
+        large.shedLoad(nowNs);
     }
 
     /// Whether the Raft loop must be woken as soon as a proposal is applied.
     boolean awaitsApply() {
         return large.hasWaiting() || !confChanges.isEmpty();
-    }
-
-    /// When the Raft loop must run even without new input; [Long#MAX_VALUE] for never.
-    long nextCheckNs() {
-        return large.nextCheckNs();
     }
 }

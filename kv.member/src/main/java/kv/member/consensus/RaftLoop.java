@@ -316,7 +316,10 @@ public final class RaftLoop implements Loop {
                 succession.onPeerExit(peer, nowNs);
             }
             case RaftEvent.Installed(SnapshotMeta snapshot) -> installed(snapshot);
-            case RaftEvent.Unreachable(long peer) -> node.reportUnreachable(peer);
+            case RaftEvent.Unreachable(long peer) -> {
+                node.reportUnreachable(peer);
+                proposals.onUnreachable(peer);
+            }
             case RaftEvent.SnapshotSent(long peer, boolean arrived) ->
                     node.reportSnapshot(peer, arrived);
             case RaftEvent.AdvanceTicks(int ticks) -> advance(ticks);

@@ -62,10 +62,6 @@ public interface RaftOutputs {
     /// Whether the storage engine is so far behind that large entries would soon stop kvd-apply.
     boolean engineBehind();
 
-    /// An estimate of how long kvd-apply needs for the committed entries and one more; 0 unless it
-    /// has been behind for a while.
-    long applyWaitNs();
-
     /// The time of one round trip to the leader or to a majority, whichever is longer, and of one
     /// sync of the log. It does not include waits in queues.
     long delayNs(long leader);

@@ -26,14 +26,18 @@ final class WaitingProposals {
 
     private final ProposalRegistry registry;
     private final LongFunction<ErrorCode> timeout;
+    private final Consumer<PendingProposal> failed;
     private long settledTerm;
     private int ticksLeft;
 
     /// @param timeout returns the error for a proposal that has timed out, given the time when it
     ///     was made
-    WaitingProposals(ProposalRegistry registry, LongFunction<ErrorCode> timeout) {
+    /// @param failed receives each failed proposal
+    WaitingProposals(ProposalRegistry registry, LongFunction<ErrorCode> timeout,
+            Consumer<PendingProposal> failed) {
         this.registry = registry;
         this.timeout = timeout;
+        this.failed = failed;
     }
 
     /// Removes a proposal from the registry. Returns false if it already had a result. Any thread.
@@ -41,8 +45,11 @@ final class WaitingProposals {
         return registry.take(proposal.id()) != null;
     }
 
-    List<PendingProposal> takeAll() {
-        return registry.takeAll();
+    private void fail(PendingProposal proposal, KvException reason) {
+        if (take(proposal)) {
+            proposal.refuse(reason);
+            failed.accept(proposal);
+        }
     }
 
     /// Called when an entry of this term has been applied.
@@ -65,14 +72,11 @@ final class WaitingProposals {
     /// proposal that is under way. A client's may still get its result from a later entry. The
     /// member's own fail at once, because their callers try again: a starting member would else
     /// wait for the timeout of its announcement.
-    ///
-    /// @param refused receives each failed proposal
-    void skipped(Consumer<PendingProposal> refused) {
+    void skipped() {
         registry.forEach(proposal -> {
             proposal.handOver(proposal.handedTerm(), false);
-            if (proposal.handedTerm() != 0 && !proposal.hasCaller() && take(proposal)) {
-                proposal.refuse(new KvException(ErrorCode.TIMEOUT));
-                refused.accept(proposal);
+            if (proposal.handedTerm() != 0 && !proposal.hasCaller()) {
+                fail(proposal, new KvException(ErrorCode.TIMEOUT));
             }
         });
     }
@@ -83,48 +87,43 @@ final class WaitingProposals {
     }
 
     /// Fails the proposals that have timed out or are probably lost. Called for each tick.
-    ///
-    /// @param refused receives each failed proposal
-    void tick(long nowNs, Consumer<PendingProposal> refused) {
-        for (PendingProposal proposal : registry.takeExpired(nowNs)) {
-            proposal.refuse(late(proposal));
-            refused.accept(proposal);
-        }
+    /// Those that are bound to a leader's term end with it instead: a series of long entries could
+    /// make each attempt time out before its turn.
+    void tick(long nowNs) {
+        registry.forEach(proposal -> {
+            if (proposal.leaderTerm() == 0 && proposal.deadlineNs() - nowNs <= 0) {
+                fail(proposal, late(proposal));
+            }
+        });
         if (ticksLeft > 0) {
             ticksLeft--;
             if (ticksLeft == 0) {
-                giveUpLost(refused);
+                ofEarlierTerms().forEach(proposal ->
+                        fail(proposal, new KvException(ErrorCode.TIMEOUT_DUE_TO_LEADER_FAIL)));
             }
         }
     }
 
     /// Fails the clean-ups, because the leader cannot be reached. etcd loses them then, so they
     /// must not arrive later. See "Locks and elections" in `docs/internals/consensus.md`.
-    ///
-    /// @param refused receives each failed proposal
-    void failCleanUps(Consumer<PendingProposal> refused) {
+    void failCleanUps() {
         registry.forEach(proposal -> {
-            if (proposal.cleansUp() && take(proposal)) {
-                proposal.refuse(new KvException(ErrorCode.TIMEOUT));
-                refused.accept(proposal);
+            if (proposal.cleansUp()) {
+                fail(proposal, new KvException(ErrorCode.TIMEOUT));
             }
         });
     }
 
     /// Fails a proposal if its client has cancelled it, or its deadline has passed.
     ///
-    /// @param refused receives the proposal if it has failed now
-    /// @return whether it was given up
-    boolean failIfGivenUp(PendingProposal proposal, long nowNs, Consumer<PendingProposal> refused) {
-        boolean overdue = proposal.overdue(nowNs);
-        if (!overdue && !proposal.cancelled()) {
-            return false;
+    /// @return whether the proposal has a result now
+    boolean failIfGivenUp(PendingProposal proposal, long nowNs) {
+        if (proposal.timeLeftNs(nowNs) <= 0) {
+            fail(proposal, late(proposal));
+        } else if (proposal.cancelled()) {
+            fail(proposal, new KvException(ErrorCode.CANCELED));
         }
-        if (take(proposal)) {
-            proposal.refuse(overdue ? late(proposal) : new KvException(ErrorCode.CANCELED));
-            refused.accept(proposal);
-        }
-        return true;
+        return proposal.answered();
     }
 
     /// Chooses the error. A proposal that waits for a leader certainly has no effect, so it gets
@@ -143,14 +142,5 @@ final class WaitingProposals {
             }
         });
         return found;
-    }
-
-    private void giveUpLost(Consumer<PendingProposal> refused) {
-        for (PendingProposal proposal : ofEarlierTerms()) {
-            if (take(proposal)) {
-                proposal.refuse(new KvException(ErrorCode.TIMEOUT_DUE_TO_LEADER_FAIL));
-                refused.accept(proposal);
-            }
-        }
     }
 }

@@ -83,7 +83,7 @@ public final class WalLoop implements Loop {
 
         void stop(long startNs, long writtenBytes) {
             long tookNs = syncs.stop(startNs);
-            if (writtenBytes - syncedBytes <= WindowSize.MIN_BYTES) {
+            if (writtenBytes - syncedBytes <= WindowSize.USUAL_BYTES) {
                 smallSyncs.add(tookNs);
             }
             syncedBytes = writtenBytes;

@@ -4,7 +4,8 @@
 /// queue of a loop. [Outbox] passes responses to the event loops of the connections, in batches.
 /// Loops can move to another thread; [LoopCall] then wakes the right one. [FairQueue] orders
 /// the work of clients when there is too much of it. [PeriodicLoop] starts a task at an interval.
-/// [RequestOverlap] paces batches of requests to another member.
+/// [RequestOverlap] paces batches of requests to another member. [YieldingLoop] lets the other
+/// loops of a thread go before one that blocks.
 ///
 /// All time comes from [Clock], so a simulation can run the same loops step by step with simulated
 /// time.
@@ -20,7 +21,8 @@
 /// - The threads for reads are shared by the time that reads take. Each kind has a spare thread for
 ///   a client with no read there.
 /// - Proposals of up to 4 KiB and the member's own never wait. Larger ones share by size a window
-///   that bounds each sync and each append. It has 1 MiB, and more behind a long delay.
+///   that bounds each sync and each append. It has 1 MiB: more behind a long delay, and less on a
+///   thin link.
 /// - While the storage engine is two and a half batches behind, large proposals wait, and the rest
 ///   of the third batch is left for small ones. A window of large ones still starts twice a second.
 package kv.member.loop;

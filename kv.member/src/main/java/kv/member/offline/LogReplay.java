@@ -11,10 +11,10 @@ import kv.member.consensus.apply.Alarms;
 import kv.member.consensus.apply.ApplyLoop;
 import kv.member.consensus.apply.CommandMeter;
 import kv.member.consensus.command.KeyCounts;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.RequestMeters;
 import kv.member.consensus.command.SlowRequests;
+import kv.member.consensus.command.WriteAdmission;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
 import kv.member.service.Headers;
@@ -49,7 +49,7 @@ final class LogReplay {
         RequestMeters meters = new RequestMeters(
                 Clock.SYSTEM, new KeyCounts(none), new SlowRequests(none, Long.MAX_VALUE));
         loop = new ApplyLoop(new ApplyLoop.Parts(store, cluster,
-                new Alarms(tables), new NoTokens(), new ProposalRegistry(new ProposalBudget(0)),
+                new Alarms(tables), new NoTokens(), new ProposalRegistry(new WriteAdmission(0)),
                 new CommandMeter(none, meters)), event -> { }, Wakeup.NONE, Wakeup.NONE);
     }
 

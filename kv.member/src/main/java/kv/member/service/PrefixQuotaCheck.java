@@ -11,7 +11,8 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.report.QuotaDefinition;
 import kv.api.service.CallContext;
 import kv.api.service.Reply;
-import kv.member.consensus.command.ProposalBudget;
+import kv.member.consensus.command.WriteAdmission;
+import kv.member.consensus.command.WritePriority;
 import kv.store.mvcc.ReadView;
 import kv.store.quota.PrefixQuota;
 import kv.store.quota.QuotaCounter;
@@ -26,12 +27,13 @@ import kv.store.quota.WriteGrowth.Growth;
 public final class PrefixQuotaCheck {
     private final ServiceContext context;
     private final QuotaCounter counter;
-    private final ProposalBudget budget;
+    private final WriteAdmission admission;
 
-    public PrefixQuotaCheck(ServiceContext context, QuotaCounter counter, ProposalBudget budget) {
+    public PrefixQuotaCheck(
+            ServiceContext context, QuotaCounter counter, WriteAdmission admission) {
         this.context = context;
         this.counter = counter;
-        this.budget = budget;
+        this.admission = admission;
     }
 
     /// Runs `propose` on the call's event loop, or fails the reply.
@@ -57,15 +59,15 @@ public final class PrefixQuotaCheck {
             CallContext call, TxnRequest request, Reply<?> reply, Runnable propose) {
         // The protocol stops counting a request when its client leaves, but the request waits on.
         int requestBytes = request.getSerializedSize();
-        if (!budget.admit(requestBytes)) {
+        if (admission.reserve(WritePriority.NORMAL, requestBytes).isPresent()) {
             throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
         }
         Consumer<KvException> fail = refusal -> {
-            budget.release(requestBytes);
+            admission.release(requestBytes);
             reply.fail(refusal);
         };
         Runnable proceed = () -> {
-            budget.release(requestBytes);
+            admission.release(requestBytes);
             runOrFail(propose, reply);
         };
         Runnable checkAgain = () -> {

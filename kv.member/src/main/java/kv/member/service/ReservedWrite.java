@@ -18,26 +18,30 @@ import kv.store.range.VisitedKeys;
 record ReservedWrite(ReadBudget responseBudget, long visitedKeyCount, PendingProposal.Waiter waiter)
         implements PendingProposal.Waiter {
 
-    /// Proposes a command when its values are fetched, and there is memory for its response.
+    /// Proposes a command when there is memory for its response, and its values are fetched.
     ///
     /// @param rowBytes a result of [ResponseSizeEstimator]
     static void propose(ServiceContext context, CallContext call,
-            InternalRaftRequest.Builder command, long rowBytes, PendingProposal.Waiter waiter) {
-        ValuePrefetch.of(context, call, command).before(
-                () -> reserve(context, call, command, rowBytes, waiter), waiter::refused);
-    }
-
-    private static void reserve(ServiceContext context, CallContext call,
             InternalRaftRequest.Builder command, long rowBytes, PendingProposal.Waiter waiter) {
         VisitedKeys keys = context.view().get().visitedKeys();
         long keyCount =
                 command.hasTxn() ? keys.of(command.getTxn()) : keys.of(command.getDeleteRange());
         if (rowBytes == ResponseSizeEstimator.NO_ROWS) {
-            context.proposer().propose(call, command, new ReservedWrite(null, keyCount, waiter));
-            return;
+            new ReservedWrite(null, keyCount, waiter).propose(context, call, command);
+        } else {
+            context.pool().memory().reserve(call, rowBytes, budget -> new ReservedWrite(
+                    budget, keyCount, waiter).propose(context, call, command), waiter::refused);
         }
-        context.pool().memory().reserve(call, rowBytes, budget -> context.proposer().propose(
-                call, command, new ReservedWrite(budget, keyCount, waiter)), waiter::refused);
+    }
+
+    private void propose(
+            ServiceContext context, CallContext call, InternalRaftRequest.Builder command) {
+        ValuePrefetch prefetch = ValuePrefetch.of(context, call, command);
+        if (prefetch.isNeeded()) {
+            context.proposer().proposePrepared(call, command, this, prefetch::start);
+        } else {
+            context.proposer().propose(call, command, this);
+        }
     }
 
     @Override

@@ -83,8 +83,13 @@ public final class ResponseMemory {
         attempt(newWaitingCall(call, refusal), lane, true, read);
     }
 
+    /// Creates the budget of a client's read.
+    ReadBudget newBudget(CallContext call) {
+        return ReadBudget.of(responses, call.peer(), call.responseCost());
+    }
+
     private WaitingCall newWaitingCall(CallContext call, Consumer<KvException> refusal) {
-        ReadBudget budget = ReadBudget.of(responses, call.peer(), call.responseCost());
+        ReadBudget budget = newBudget(call);
         return new WaitingCall(call, budget, refused -> {
             budget.close();
             refusal.accept(refused);

@@ -1,7 +1,6 @@
 package kv.member.service;
 
-import java.util.function.Consumer;
-import kv.api.KvException;
+import java.util.concurrent.CompletableFuture;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
@@ -28,30 +27,26 @@ record ValuePrefetch(ServiceContext context, CallContext call, RequestOp write) 
         return new ValuePrefetch(context, call, write.build());
     }
 
-    /// Runs `propose`: at once if the values are in memory, and otherwise later on the call's loop.
-    /// It also runs if they cannot be fetched, because only the applied entry decides the result.
-    ///
-    /// @param refusal receives a [KvException] of a later `propose`
-    void before(Runnable propose, Consumer<KvException> refusal) {
-        if (!context.view().get().needsColdRows(write)) {
-            propose.run();
-            return;
-        }
-        Runnable later = () -> call.loop().execute(() -> {
-            try {
-                propose.run();
-            } catch (KvException refused) {
-                refusal.accept(refused);
-            }
-        });
-        context.pool().memory().read(call, ReadLane.SHORT, budget -> {
-            fetch(budget);
-            later.run();
-        }, failure -> later.run());
+    /// Whether the write needs values that are not in memory.
+    boolean isNeeded() {
+        return context.view().get().needsColdRows(write);
     }
 
-    private void fetch(ReadBudget budget) {
-        try (budget) { // the response has its own reservation
+    /// Fetches the values in the client's turn, unless `done` is complete by then. Completes it
+    /// after a failure too, because only the applied entry decides the result.
+    void start(CompletableFuture<Void> done) {
+        context.pool().run(call, ReadLane.SHORT, () -> {
+            fetch(done);
+            done.complete(null);
+        }, failure -> done.complete(null));
+    }
+
+    private void fetch(CompletableFuture<Void> done) {
+        if (done.isDone()) {
+            return;
+        }
+        // The response has its own reservation.
+        try (ReadBudget budget = context.pool().memory().newBudget(call)) {
             context.viewFor(call,
                     access -> access.txn(TxnRequest.newBuilder().addSuccess(write).build()))
                     .until(call::cancelled).fetchRows(write, budget);

@@ -2,17 +2,21 @@ package kv.member.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.member.call.CleanUpCall;
+import kv.member.consensus.command.WriteAdmission.Reason;
+import kv.member.consensus.command.WritePriority;
 import org.junit.jupiter.api.Test;
 
 /// Which writes a member refuses because they would end too late.
@@ -57,7 +61,7 @@ class OverloadedWritesTest {
     @Test
     void aLargeWriteIsRefusedOnceItHasLessTimeThanTheLastWindowsTook() {
         queueAfterWindows(200, 200);
-        ScriptedWrite late = putLarge("late", 480);
+        ScriptedWrite late = putLarge("late", 380);
         ScriptedWrite inTime = putLarge("in time", 1_000);
 
         cluster.advanceClock(100 * MS);
@@ -69,13 +73,14 @@ class OverloadedWritesTest {
         cluster.runUntilIdle();
         assertEquals(ScriptedWrite.APPLIED, inTime.outcome());
         assertFalse(leader.appliedWrites().contains("late"));
+        assertEquals(1, leader.registry.admission().refusalCount(Reason.QUEUE_DEADLINE));
     }
 
     @Test
     void aLateWriteLeavesItsTurnToTheNext() {
         queueAfterWindows(200, 200);
         cluster.advanceClock(200 * MS);
-        ScriptedWrite late = putLarge("late", 250);
+        ScriptedWrite late = putLarge("late", 150);
         ScriptedWrite inTime = putLarge("in time", 1_000);
 
         leader.stateMachine.resume();
@@ -97,32 +102,93 @@ class OverloadedWritesTest {
         assertEquals(ScriptedWrite.APPLIED, write.outcome());
     }
 
-    /// Queues a write with a deadline of a second behind windows that take 20 ms each, and lets it
-    /// start 100 ms before that deadline.
-    private ScriptedWrite startLate(long pauseMs) {
+    /// Sends a burst of writes with a deadline of a second. Each takes 50 ms.
+    private List<ScriptedWrite> burst(int count) {
         leader.stateMachine.pause();
-        int windowCount = (int) (900 - pauseMs) / 20;
-        for (int i = 0; i <= windowCount; i++) {
-            putLarge("patient", 6_000);
+        List<ScriptedWrite> writes =
+                Stream.generate(() -> putLarge("a", 1_000)).limit(count).toList();
+        for (int i = 0; i < count; i++) {
+            finishWindowAfter(50);
         }
-        ScriptedWrite write = putLarge("a", 1_000);
-        finishWindowAfter(pauseMs);
-        for (int i = 0; i < windowCount; i++) {
-            finishWindowAfter(20);
+        return writes;
+    }
+
+    @Test
+    void aBurstThatJustMeetsItsDeadlinesIsNotRefused() {
+        burst(19).forEach(write -> assertEquals(ScriptedWrite.APPLIED, write.outcome()));
+    }
+
+    @Test
+    void aLongerBurstLosesOnlyItsExcess() {
+        assertEquals(20, burst(30).stream()
+                .filter(write -> write.outcome().equals(ScriptedWrite.APPLIED)).count(), 1);
+    }
+
+    @Test
+    void inALastingOverloadNoWriteStartsJustBeforeItsDeadline() {
+        leader.stateMachine.pause();
+        for (int round = 0; round < 30; round++) {
+            long sentNs = cluster.nowNs();
+            for (int i = 0; i < 3; i++) {
+                putLarge(Long.toString(sentNs), 1_000);
+            }
+            finishWindowAfter(50);
         }
+
+        long tookNs = cluster.nowNs() - Long.parseLong(leader.appliedWrites().getLast());
+        assertTrue(tookNs <= 600 * MS, tookNs / MS + " ms");
+    }
+
+    @Test
+    void aPauseThatOutlastsTheTimeoutCountsOnce() {
+        queueAfterWindows(400, 400);
+        cluster.advanceClock(3_000 * MS);
+        List<ScriptedWrite> writes = List.of(putLarge("a", 6_900), putLarge("b", 6_900));
+        cluster.advanceClock(3_300 * MS);
+        finishWindowAfter(3_000);
+
         leader.stateMachine.resume();
         cluster.runUntilIdle();
-        return write;
+
+        writes.forEach(write -> assertEquals(ScriptedWrite.APPLIED, write.outcome()));
     }
 
     @Test
-    void aWriteKeepsAReserveAfterALongQueue() {
-        startLate(0).assertFailedWith(ErrorCode.TOO_MANY_REQUESTS);
+    void aSlowWriteKeepsItsRoomAndALostOneFreesIt() {
+        cluster.drop(ScriptedCluster.Packet::isProposal);
+        follower.put("lost", WINDOW_BYTES);
+        cluster.heal();
+        ScriptedWrite next = follower.put("next", WINDOW_BYTES);
+        cluster.tick(30);
+        follower.sendEvent(new RaftEvent.Unreachable(3));
+        assertEquals(ScriptedWrite.WAITING, next.outcome());
+
+        follower.sendEvent(new RaftEvent.Unreachable(leader.id));
+
+        assertEquals(ScriptedWrite.APPLIED, next.outcome());
     }
 
     @Test
-    void aWriteNeedsNoReserveAfterAPause() {
-        assertEquals(ScriptedWrite.APPLIED, startLate(800).outcome());
+    void aLaterResultShowsThatAWriteWasLost() {
+        cluster.drop(ScriptedCluster.Packet::isProposal);
+        follower.put("lost", WINDOW_BYTES / 2);
+        cluster.heal();
+        follower.put("later", WINDOW_BYTES / 2);
+
+        assertEquals(ScriptedWrite.APPLIED, follower.put("next", WINDOW_BYTES).outcome());
+    }
+
+    @Test
+    void aWriteThatIsLostUnnoticedFreesItsRoomAtItsTimeout() {
+        cluster.drop(ScriptedCluster.Packet::isProposal);
+        follower.put("lost", WINDOW_BYTES);
+        cluster.heal();
+        cluster.tick(10);
+        ScriptedWrite next = follower.put("next", WINDOW_BYTES);
+
+        cluster.tick(ScriptedMember.TIMEOUT_TICKS - 8);
+
+        assertEquals(ScriptedWrite.APPLIED, next.outcome());
     }
 
     @Test
@@ -152,19 +218,30 @@ class OverloadedWritesTest {
 
     @Test
     void aWriteIsRefusedIfApplyWillOutlastItsDeadlineOrTheRequestTimeout() {
-        follower.outputs.applyWaitNs = 1_000 * MS;
-        follower.put("late", 0, within(1_400)).assertFailedWith(ErrorCode.TOO_MANY_REQUESTS);
-        follower.put("in time", 0, within(1_600));
+        follower.applyWaitNs = 1_000 * MS;
+        follower.put("late", 0, within(900)).assertFailedWith(ErrorCode.TOO_MANY_REQUESTS);
+        follower.put("in time", 0, within(1_100));
         follower.put("no deadline");
-        follower.outputs.applyWaitNs = 5_000 * MS;
+        follower.applyWaitNs = 7_100 * MS;
         follower.put("too late for any").assertFailedWith(ErrorCode.TOO_MANY_REQUESTS);
 
         assertEquals(List.of("in time", "no deadline"), leader.appliedWrites());
+        assertEquals(2, follower.registry.admission().refusalCount(Reason.APPLY_DEADLINE));
+    }
+
+    @Test
+    void aMarginAppliesFromABacklogThatIsTooLongUntilItsEnd() {
+        for (long waitMs : List.of(900, 1_100, 900, 600, 0, 900)) {
+            leader.applyWaitNs = waitMs * MS;
+            leader.put(Long.toString(waitMs), 0, within(1_000));
+        }
+
+        assertEquals(List.of("900", "600", "0", "900"), leader.appliedWrites());
     }
 
     @Test
     void reliefLoginsChangesOfMembersAndOwnWritesAreNotRefused() {
-        leader.outputs.applyWaitNs = 60_000 * MS;
+        leader.applyWaitNs = 60_000 * MS;
         List<ScriptedWrite> writes = new ArrayList<>();
         var login = InternalRaftRequest.newBuilder();
         login.getAuthenticateBuilder().setName("ann");
@@ -180,8 +257,8 @@ class OverloadedWritesTest {
 
     @Test
     void theCleanUpAfterAClientIsNotRefused() {
-        leader.outputs.applyWaitNs = 60_000 * MS;
-        leader.registry.budget().admit(56 << 20);
+        leader.applyWaitNs = 60_000 * MS;
+        leader.registry.admission().reserve(WritePriority.NORMAL, 56 << 20);
         ClientCall call = ClientCall.unlimited();
         var cleanUp = (CallContext) Proxy.newProxyInstance(CleanUpCall.class.getClassLoader(),
                 new Class<?>[] {CallContext.class, CleanUpCall.class},
@@ -200,7 +277,7 @@ class OverloadedWritesTest {
     void aWriteThatRaftHasSeenIsNotRefusedWhenItIsRepeated() {
         cluster.drop(ScriptedCluster.Packet::isProposal);
         ScriptedWrite write = follower.put("a");
-        follower.outputs.applyWaitNs = 60_000 * MS;
+        follower.applyWaitNs = 60_000 * MS;
         cluster.heal();
 
         cluster.elect(cluster.member(3));

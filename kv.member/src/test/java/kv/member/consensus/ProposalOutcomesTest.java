@@ -42,7 +42,7 @@ class ProposalOutcomesTest {
 
         write.assertFailedWith(ErrorCode.TIMEOUT);
         assertEquals(1, two.loop.state().proposalsFailed());
-        assertEquals(0, two.registry.budget().usedBytes());
+        assertEquals(0, two.registry.admission().usedBytes());
         assertEquals(List.of(), one.appliedWrites());
     }
 
@@ -87,24 +87,21 @@ class ProposalOutcomesTest {
     }
 
     @Test
-    void aLeaderThatCommitsNothingRefusesCommandsAboveItsLimitButKeepsAChangeOfMembers() {
+    void aLeaderThatCommitsNothingLetsItsOwnProposalsWaitAboveItsLimit() {
         var limited = new ScriptedCluster(3,
                 new RaftConfig.Limits(1 << 20, 512, 1 << 20, 1 << 20, 1));
         ScriptedMember leader = limited.member(1);
         limited.delay(packet -> packet.is(Message.AppendResponse.class));
         leader.put("a");
 
-        leader.put("b").assertFailedWith(ErrorCode.TOO_MANY_REQUESTS);
-        leader.putInternal("own", 0).assertFailedWith(ErrorCode.TOO_MANY_REQUESTS);
+        leader.put("b");
+        leader.putInternal("own", 0);
         limited.member(2).put("forwarded");
         leader.addLearner(4);
-        InternalRaftRequest.Builder revocation = ScriptedMember.command("revocation", 0);
-        revocation.getLeaseRevokeBuilder().setID(1);
-        leader.submit(write -> leader.proposer.propose(ClientCall.unlimited(), revocation, write));
         limited.deliverDelayed();
         limited.tick(1);
 
-        assertEquals(List.of("a", "learner 4", "revocation"), leader.appliedWrites());
+        assertEquals(List.of("a", "learner 4", "b", "own"), leader.appliedWrites());
     }
 
     @Test
@@ -190,7 +187,7 @@ class ProposalOutcomesTest {
     void aWriteThatHasItsResultWhileItWaitsIsNeverSent() {
         two.outputs.unreachable.add(one.id);
         two.putInternal("a", 0);
-        two.registry.takeAll();
+        two.registry.forEach(proposal -> two.registry.take(proposal.id()));
 
         two.outputs.unreachable.clear();
         cluster.runUntilIdle();

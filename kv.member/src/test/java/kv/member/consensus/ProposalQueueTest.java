@@ -12,6 +12,7 @@ import kv.api.service.CallContext;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.WindowSize;
+import kv.member.consensus.command.WritePriority;
 import kv.member.loop.Wakeup;
 import kv.raft.model.ConfChange;
 import org.junit.jupiter.api.Test;
@@ -26,8 +27,9 @@ class ProposalQueueTest {
 
     private boolean engineBehind;
     private final WindowSize windowSize = new WindowSize(Long.MAX_VALUE);
-    private final ProposalQueue queue = new ProposalQueue(Wakeup.NONE, () -> engineBehind,
-            (proposal, expectedNs, atNs) -> proposal.answered(), windowSize);
+    private final LargeProposalWindow large = new LargeProposalWindow(() -> engineBehind,
+            (proposal, resultNs, drainNs, newest, atNs) -> proposal.answered(), windowSize);
+    private final ProposalQueue queue = new ProposalQueue(Wakeup.NONE, large);
     private long nowNs;
 
     private record Visiting(long visitedKeyCount) implements PendingProposal.Waiter {
@@ -58,7 +60,9 @@ class ProposalQueueTest {
                 new PendingProposal(0, payload, nowNs, Long.MAX_VALUE, Runnable::run, waiter);
         if (client != null) {
             proposal.madeBy((CallContext) Proxy.newProxyInstance(CallContext.class.getClassLoader(),
-                    new Class<?>[] {CallContext.class}, (proxy, method, given) -> client));
+                    new Class<?>[] {CallContext.class}, (proxy, method, given) ->
+                            method.getName().equals("peer") ? client : (Object) Long.MAX_VALUE),
+                    WritePriority.NORMAL);
         }
         queue.put(proposal);
         return proposal;
@@ -106,11 +110,11 @@ class ProposalQueueTest {
         engineBehind = true;
         List<PendingProposal> flood = flood(LARGE, 1);
         assertEquals(List.of(put("b:1", SMALL)), batch());
-        assertTrue(queue.nextCheckNs() <= nowNs + MS);
+        assertTrue(large.nextCheckNs() <= nowNs + MS);
 
         engineBehind = false;
         assertEquals(flood, batch());
-        assertEquals(Long.MAX_VALUE, queue.nextCheckNs());
+        assertEquals(Long.MAX_VALUE, large.nextCheckNs());
     }
 
     @Test
@@ -132,12 +136,12 @@ class ProposalQueueTest {
         List<PendingProposal> flood = flood(LARGE, 3);
         batch();
         flood.forEach(PendingProposal::claim);
-        queue.removeHopeless(nowNs);
+        queue.shedLoad(nowNs);
         nowNs += 600 * MS;
         assertEquals(1, batch().size());
         batch();
 
-        assertEquals(Long.MAX_VALUE, queue.nextCheckNs(), "nothing waits");
+        assertEquals(Long.MAX_VALUE, large.nextCheckNs(), "nothing waits");
     }
 
     @Test
@@ -150,11 +154,13 @@ class ProposalQueueTest {
     }
 
     @Test
-    void aLostProposalFreesTheWindowBeforeItsTimeout() {
+    void aProposalKeepsItsRoomUntilItIsKnownToBeLost() {
         List<PendingProposal> flood = flood(LARGE, 2);
         batch();
-        nowNs += 600 * MS;
+        nowNs += 5_000 * MS;
+        assertEquals(List.of(), batch());
 
+        large.releaseLost();
         assertEquals(flood.subList(1, 2), batch());
     }
 
@@ -163,7 +169,7 @@ class ProposalQueueTest {
         List<PendingProposal> flood = flood(LARGE, 3);
         batch();
         flood.subList(0, 2).forEach(PendingProposal::claim);
-        queue.removeHopeless(nowNs);
+        queue.shedLoad(nowNs);
 
         assertEquals(flood.subList(2, 3), batch());
     }

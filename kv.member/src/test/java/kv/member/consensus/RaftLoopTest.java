@@ -13,8 +13,9 @@ import kv.api.KvException;
 import kv.api.service.ClientCall;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalRegistry;
+import kv.member.consensus.command.WriteAdmission;
+import kv.member.consensus.command.WritePriority;
 import kv.raft.RaftNode;
 import kv.raft.model.ConfChange;
 import kv.raft.model.ConfState;
@@ -46,7 +47,7 @@ class RaftLoopTest {
     private static final ConfChange ADDITION = ConfChange.single(ConfChange.Kind.ADD_LEARNER, 4);
 
     private RecordedOutputs outside = new RecordedOutputs();
-    private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1 << 20));
+    private final ProposalRegistry registry = new ProposalRegistry(new WriteAdmission(1 << 20));
     private RaftLoop loop;
     private long nowNs = 1;
     private int wakes;
@@ -696,8 +697,11 @@ class RaftLoopTest {
     }
 
     private PendingProposal propose(long id, long timeoutNs) {
-        var proposal = new PendingProposal(id, CommandPayload.ofBytes(new byte[1]), nowNs,
-                nowNs + timeoutNs, Runnable::run, PendingProposal.Waiter.NONE);
+        return submit(new PendingProposal(id, CommandPayload.ofBytes(new byte[1]), nowNs,
+                nowNs + timeoutNs, Runnable::run, PendingProposal.Waiter.NONE));
+    }
+
+    private PendingProposal submit(PendingProposal proposal) {
         registry.add(proposal);
         loop.propose(proposal);
         turn();
@@ -706,14 +710,10 @@ class RaftLoopTest {
 
     /// @param change null for a command
     private PendingProposal proposeFor(ClientCall call, int bytes, ConfChange change) {
-        CommandPayload payload = CommandPayload.ofChange(new byte[bytes], change);
-        var proposal = new PendingProposal(registry.size(), payload,
-                nowNs, nowNs + 100 * TICK_NS, Runnable::run, PendingProposal.Waiter.NONE);
-        proposal.madeBy(call);
-        registry.add(proposal);
-        loop.propose(proposal);
-        turn();
-        return proposal;
+        var proposal = new PendingProposal(registry.size(), CommandPayload.ofChange(new byte[bytes],
+                change), nowNs, nowNs + 100 * TICK_NS, Runnable::run, PendingProposal.Waiter.NONE);
+        proposal.madeBy(call, WritePriority.NORMAL);
+        return submit(proposal);
     }
 
     private static void nothing() {

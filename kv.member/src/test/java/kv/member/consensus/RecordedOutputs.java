@@ -107,11 +107,6 @@ final class RecordedOutputs implements RaftOutputs {
     }
 
     @Override
-    public long applyWaitNs() {
-        return 0;
-    }
-
-    @Override
     public ErrorCode timeout(long startNs) {
         return ErrorCode.TIMEOUT;
     }

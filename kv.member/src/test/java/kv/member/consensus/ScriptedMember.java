@@ -4,16 +4,17 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.member.call.CallerIdentifier;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalCheck;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.Proposer;
 import kv.member.consensus.command.RequestIds;
+import kv.member.consensus.command.WriteAdmission;
 import kv.raft.RaftNode;
 import kv.raft.Status;
 import kv.raft.model.ConfChange;
@@ -35,13 +36,15 @@ final class ScriptedMember {
     final RaftLoop loop;
     final LogTail log;
     final Proposer proposer;
-    final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(64 << 20));
+    final ProposalRegistry registry = new ProposalRegistry(new WriteAdmission(64 << 20));
     final ScriptedOutputs outputs;
     final ScriptedStateMachine stateMachine;
     /// The number of received packets whose connection the loop has not released yet.
     int unreleasedPackets;
     /// How often the loop's thread would have been woken.
     int wakeupCount;
+    /// How long the committed entries are expected to take.
+    long applyWaitNs;
     private final ScriptedCluster cluster;
 
     ScriptedMember(ScriptedCluster cluster, long id, ConfState voters, RaftConfig.Limits limits) {
@@ -61,7 +64,7 @@ final class ScriptedMember {
         loop = new RaftLoop(new RaftNode(config, log, 0), log, timing, outputs, registry,
                 () -> wakeupCount++);
         proposer = new Proposer(new RequestIds(id, 0), registry, loop::propose, cluster,
-                CallerIdentifier.UNKNOWN, new Proposer.Limits(() -> 0, 16 << 20,
+                CallerIdentifier.UNKNOWN, new Proposer.Limits(() -> 0, () -> applyWaitNs, 16 << 20,
                         TIMEOUT_TICKS * ScriptedCluster.TICK_NS, ProposalCheck.NONE));
     }
 
@@ -95,7 +98,11 @@ final class ScriptedMember {
 
     ScriptedWrite submit(Consumer<ScriptedWrite> proposal) {
         var write = new ScriptedWrite();
-        proposal.accept(write);
+        try {
+            proposal.accept(write);
+        } catch (KvException refusal) {
+            write.refused(refusal);
+        }
         cluster.runUntilIdle();
         return write;
     }

@@ -20,8 +20,6 @@ final class ScriptedOutputs implements RaftOutputs {
 
     /// While set, the disk completes nothing.
     boolean diskStalled;
-    /// How long the state machine claims to need for its backlog.
-    long applyWaitNs;
     /// How long the network and the disk claim to need.
     long delayNs;
     /// If false, the member forwards commands without a term, as to a leader that runs etcd.
@@ -133,11 +131,6 @@ final class ScriptedOutputs implements RaftOutputs {
     @Override
     public long delayNs(long leader) {
         return delayNs;
-    }
-
-    @Override
-    public long applyWaitNs() {
-        return applyWaitNs;
     }
 
     @Override

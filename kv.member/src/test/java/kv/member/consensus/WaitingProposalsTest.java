@@ -10,8 +10,9 @@ import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.ClientCall;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalRegistry;
+import kv.member.consensus.command.WriteAdmission;
+import kv.member.consensus.command.WritePriority;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,15 +20,15 @@ class WaitingProposalsTest {
 
     private static final long DEADLINE = 100;
 
-    private final ProposalBudget budget = new ProposalBudget(1 << 20);
+    private final WriteAdmission budget = new WriteAdmission(1 << 20);
     private final ProposalRegistry registry = new ProposalRegistry(budget);
     private final WaitingProposals waiting =
-            new WaitingProposals(registry, startNs -> ErrorCode.TIMEOUT);
+            new WaitingProposals(registry, startNs -> ErrorCode.TIMEOUT, PendingProposal::run);
     private final List<String> outcomes = new ArrayList<>();
 
     private PendingProposal enter(long id) {
         CommandPayload payload = CommandPayload.of(InternalRaftRequest.getDefaultInstance());
-        budget.admit(payload.sizeBytes());
+        budget.reserve(WritePriority.NORMAL, payload.sizeBytes());
         PendingProposal proposal = new PendingProposal(id, payload, 0, DEADLINE, Runnable::run,
                 new PendingProposal.Waiter() {
                     @Override
@@ -46,7 +47,7 @@ class WaitingProposalsTest {
 
     private void tick(int times) {
         for (int i = 0; i < times; i++) {
-            waiting.tick(1, PendingProposal::run);
+            waiting.tick(1);
         }
     }
 
@@ -75,14 +76,14 @@ class WaitingProposalsTest {
     @Test
     void aSnapshotMayContainAProposalSoItIsNotRepeated() {
         PendingProposal ofClient = enter(1);
-        ofClient.madeBy(ClientCall.unlimited());
+        ofClient.madeBy(ClientCall.unlimited(), WritePriority.NORMAL);
         ofClient.handOver(2, true);
         enter(2).handOver(2, true);
         enter(3);
 
-        waiting.skipped(PendingProposal::run);
+        waiting.skipped();
         PendingProposal later = enter(4);
-        later.madeBy(ClientCall.unlimited());
+        later.madeBy(ClientCall.unlimited(), WritePriority.NORMAL);
         later.handOver(2, true);
 
         assertEquals(List.of("2: etcdserver: request timed out"), outcomes);
@@ -113,7 +114,7 @@ class WaitingProposalsTest {
         enter(1).handOver(2, false);
         enter(2);
 
-        waiting.tick(DEADLINE, PendingProposal::run);
+        waiting.tick(DEADLINE);
 
         outcomes.sort(String::compareTo);
         assertEquals(List.of("1: etcdserver: request timed out",
@@ -136,21 +137,19 @@ class WaitingProposalsTest {
     @Test
     void aProposalThatApplyHasClaimedGetsNoSecondResult() {
         claimed(1);
-        waiting.skipped(PendingProposal::run);
+        waiting.skipped();
 
         PendingProposal overdue = claimed(2);
-        overdue.madeBy(ClientCall.unlimited());
-        waiting.failIfGivenUp(overdue, DEADLINE, PendingProposal::run);
+        overdue.madeBy(ClientCall.unlimited(), WritePriority.NORMAL);
+        waiting.failIfGivenUp(overdue, DEADLINE);
 
         claimed(3);
-        waiting.tick(DEADLINE, PendingProposal::run);
+        waiting.tick(DEADLINE);
 
         claimed(4);
         waiting.applied(3);
         tick(5);
 
-        claimed(5);
-        assertEquals(List.of(), waiting.takeAll());
         assertEquals(List.of(), outcomes);
     }
 

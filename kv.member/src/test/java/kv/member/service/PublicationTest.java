@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import kv.member.call.CallerIdentifier;
 import kv.member.consensus.command.PendingProposal;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalCheck;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.Proposer;
 import kv.member.consensus.command.RequestIds;
+import kv.member.consensus.command.WriteAdmission;
+import kv.member.consensus.command.WritePriority;
 import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;
 
@@ -44,14 +45,14 @@ class PublicationTest {
     @Test
     void triesAgainLaterWhenTheMemberIsOverloaded() {
         Later clock = new Later();
-        ProposalBudget budget = new ProposalBudget(LIMIT_BYTES);
+        WriteAdmission budget = new WriteAdmission(LIMIT_BYTES);
         List<PendingProposal> proposed = new ArrayList<>();
         Proposer proposer = new Proposer(new RequestIds(1, 1), new ProposalRegistry(budget),
                 proposed::add, clock, CallerIdentifier.UNKNOWN,
-                new Proposer.Limits(() -> 0, LIMIT_BYTES, 1, ProposalCheck.NONE));
+                new Proposer.Limits(() -> 0, () -> 0, LIMIT_BYTES, 1, ProposalCheck.NONE));
         ServiceContext context = new ServiceContext(proposer, CallerIdentifier.UNKNOWN,
                 null, null, null, null, new Headers(1, 1, null));
-        budget.admitInternal(LIMIT_BYTES);
+        budget.reserve(WritePriority.MEMBER, LIMIT_BYTES);
         new Publication(context, null, clock, "a", List.of()).begin(new CompletableFuture<>());
         assertEquals(0, proposed.size());
         budget.release(LIMIT_BYTES);

@@ -27,11 +27,11 @@ import kv.api.service.Reply;
 import kv.member.call.CallerIdentifier;
 import kv.member.call.TrackedCall;
 import kv.member.consensus.command.PendingProposal;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalCheck;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.Proposer;
 import kv.member.consensus.command.RequestIds;
+import kv.member.consensus.command.WriteAdmission;
 import kv.member.loop.Clock;
 import kv.store.mvcc.WriteTxn;
 import kv.store.range.ResponseSizeEstimator;
@@ -47,9 +47,10 @@ class ReplicatedKvTest {
 
     private final ServiceContext context =
             new StoredKeys(KEYS, 1_000).context(new Proposer(new RequestIds(1, 1),
-                    new ProposalRegistry(new ProposalBudget(1 << 20)), proposed::add, Clock.SYSTEM,
+                    new ProposalRegistry(new WriteAdmission(1 << 20)), proposed::add, Clock.SYSTEM,
                     CallerIdentifier.UNKNOWN,
-                    new Proposer.Limits(() -> 0, 1_000, 1, ProposalCheck.NONE)), Runnable::run);
+                    new Proposer.Limits(
+                            () -> 0, () -> 0, 1_000, 1, ProposalCheck.NONE)), Runnable::run);
 
     private final Reply<DeleteRangeResponse> reply = new Reply<>() {
         @Override

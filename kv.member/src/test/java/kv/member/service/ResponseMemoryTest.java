@@ -17,11 +17,11 @@ import kv.api.service.ClientCall;
 import kv.api.spi.memory.MemoryBudget;
 import kv.member.call.CallerIdentifier;
 import kv.member.consensus.command.PendingProposal;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalCheck;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.Proposer;
 import kv.member.consensus.command.RequestIds;
+import kv.member.consensus.command.WriteAdmission;
 import kv.member.loop.Clock;
 import org.junit.jupiter.api.Test;
 
@@ -35,9 +35,9 @@ class ResponseMemoryTest {
     private final List<PendingProposal> proposed = new ArrayList<>();
     private final List<String> results = new ArrayList<>();
     private final ServiceContext context = new StoredKeys(1, VALUE_BYTES).context(
-            new Proposer(new RequestIds(1, 1), new ProposalRegistry(new ProposalBudget(1 << 20)),
+            new Proposer(new RequestIds(1, 1), new ProposalRegistry(new WriteAdmission(1 << 20)),
                     proposed::add, Clock.SYSTEM, CallerIdentifier.UNKNOWN,
-                    new Proposer.Limits(() -> 0, 1_000, 1, ProposalCheck.NONE)),
+                    new Proposer.Limits(() -> 0, () -> 0, 1_000, 1, ProposalCheck.NONE)),
             new ReadPool(Runnable::run, responses));
 
     /// Proposes a small transaction that reads a key if it fails.

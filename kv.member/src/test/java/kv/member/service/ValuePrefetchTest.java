@@ -1,13 +1,18 @@
 package kv.member.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
@@ -17,11 +22,19 @@ import kv.api.service.ClientCall;
 import kv.api.spi.memory.MemoryBudget;
 import kv.api.spi.storage.StorageEngine;
 import kv.member.call.CallerIdentifier;
+import kv.member.consensus.command.PendingProposal;
+import kv.member.consensus.command.ProposalCheck;
+import kv.member.consensus.command.ProposalRegistry;
+import kv.member.consensus.command.Proposer;
+import kv.member.consensus.command.RequestIds;
+import kv.member.consensus.command.WriteAdmission;
+import kv.member.loop.Clock;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
 import kv.store.mvcc.MvccOptions;
 import kv.store.mvcc.MvccStore;
 import kv.store.mvcc.WriteTxn;
+import kv.store.range.ResponseSizeEstimator;
 import kv.store.schema.RevisionKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +47,14 @@ class ValuePrefetchTest {
     private final List<Runnable> readTasks = new ArrayList<>();
     private final MvccStore store = openCold();
     private ReadPool pool = new ReadPool(readTasks::add);
+    private final ProposalRegistry registry = new ProposalRegistry(new WriteAdmission(1 << 20));
+    /// The tasks of the clock, by their delay in milliseconds.
+    private final Map<Long, Runnable> timers = new HashMap<>();
+    private final Clock clock = (Clock) Proxy.newProxyInstance(Clock.class.getClassLoader(),
+            new Class<?>[] {Clock.class}, (proxy, method, arguments) ->
+                    method.getName().equals("after")
+                            ? timers.put((Long) arguments[0], (Runnable) arguments[1]) : 0L);
+    private long backlog;
     private int proposedCount;
 
     private MvccStore openCold() {
@@ -64,12 +85,14 @@ class ValuePrefetchTest {
     }
 
     private void write(String command) throws TextFormat.ParseException {
-        var context =
-                new ServiceContext(null, CallerIdentifier.UNKNOWN, null, pool, store::view, null,
-                        null);
-        ValuePrefetch.of(context, onThisThread(),
-                TextFormat.parse(command, InternalRaftRequest.class).toBuilder())
-                .before(() -> proposedCount++, null);
+        var proposer = new Proposer(new RequestIds(1, 1), registry, proposal -> proposedCount++,
+                clock, CallerIdentifier.UNKNOWN, new Proposer.Limits(() -> backlog, () -> 0, 1_000,
+                        TimeUnit.SECONDS.toNanos(6), ProposalCheck.NONE));
+        var context = new ServiceContext(
+                proposer, CallerIdentifier.UNKNOWN, null, pool, store::view, null, null);
+        ReservedWrite.propose(context, onThisThread(),
+                TextFormat.parse(command, InternalRaftRequest.class).toBuilder(),
+                ResponseSizeEstimator.NO_ROWS, PendingProposal.Waiter.NONE);
     }
 
     private static CallContext onThisThread() {
@@ -175,6 +198,26 @@ class ValuePrefetchTest {
         pool = new ReadPool(readTasks::add, budget);
         write("put { key: '1' ignore_value: true }");
         assertProposedWithoutValues();
+    }
+
+    @Test
+    void aWriteGoesOnWithoutItsValuesAfterAThirdOfItsTime() throws Exception {
+        write("put { key: '1' prev_kv: true }");
+        assertEquals(1, registry.size(), "its timeout runs");
+
+        timers.get(2_000L).run();
+
+        assertEquals(1, proposedCount);
+        assertProposedWithoutValues();
+    }
+
+    @Test
+    void nothingIsFetchedForARefusedWrite() {
+        backlog = Long.MAX_VALUE;
+
+        assertThrows(KvException.class, () -> write("put { key: '1' prev_kv: true }"));
+
+        assertEquals(List.of(), readTasks);
     }
 
     private void assertProposedWithoutValues() {

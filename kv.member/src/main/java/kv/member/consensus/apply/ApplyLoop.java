@@ -41,7 +41,6 @@ public final class ApplyLoop implements Loop {
 
     private static final int MAX_ENTRIES = 1024;
     private static final long MAX_TURN_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long MAX_ROUND_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long SEAL_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MIN_SEAL_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -143,22 +142,8 @@ public final class ApplyLoop implements Loop {
         return committed.waitNs(index - store.view().appliedIndex());
     }
 
-    /// A turn that has run out of time is followed by the next. With one voter, the log is synced
-    /// on this thread, and a single turn for each sync would leave a slow disk all the time.
     @Override
     public int doWork(long nowNs) {
-        int work = 0;
-        long spentNs = 0;
-        long turnNs;
-        do {
-            work += turn(nowNs + spentNs);
-            turnNs = responses.takeLastTurnNs();
-            spentNs += turnNs;
-        } while (turnNs >= MAX_TURN_NS && spentNs < MAX_ROUND_NS);
-        return work;
-    }
-
-    int turn(long nowNs) {
         int work = applyEntries(nowNs);
         if (store.countQuotasSlice() || store.countSnapshotSlice()) {
             work++;

@@ -16,7 +16,6 @@ final class PendingResponses {
     /// Null between two turns.
     private ApplyTurnTimes turn;
     private long lastStartNs;
-    private long lastTurnNs;
     private boolean behind;
 
     PendingResponses(LongSupplier nowNs) {
@@ -38,13 +37,6 @@ final class PendingResponses {
         return turn == null ? 0 : nowNs.getAsLong() - lastStartNs;
     }
 
-    /// How long the turn took that has ended since the last call; 0 if none has.
-    long takeLastTurnNs() {
-        long tookNs = lastTurnNs;
-        lastTurnNs = 0;
-        return tookNs;
-    }
-
     /// Adds a completed proposal.
     void add(PendingProposal proposal) {
         proposal.appliedIn(turn);
@@ -56,7 +48,6 @@ final class PendingResponses {
     /// @param more whether committed entries wait
     void release(boolean more) {
         long publishedNs = nowNs.getAsLong();
-        lastTurnNs = publishedNs - lastStartNs;
         turn.onPublished(publishedNs);
         turn = null;
         behind = more;

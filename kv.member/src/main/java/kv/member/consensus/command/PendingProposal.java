@@ -21,11 +21,11 @@ public final class PendingProposal implements Runnable {
 
     private final long id;
     private final CommandPayload payload;
-    private final long startNs;
-    private final long deadlineNs;
+    private final Lifetime lifetime;
     private final Executor loop;
     private final Waiter waiter;
     private final AtomicBoolean answered = new AtomicBoolean();
+    private WritePriority priority = WritePriority.MEMBER;
     private long leaderTerm;
     private Handing handing = Handing.NONE;
     /// The response, or a [KvException].
@@ -34,6 +34,9 @@ public final class PendingProposal implements Runnable {
     private TrackedCall call;
     /// Null unless the command was applied.
     private ApplyTurnTimes turn;
+
+    private record Lifetime(long startNs, long deadlineNs) {
+    }
 
     private record Handing(long term, boolean repeatable) {
 
@@ -54,17 +57,17 @@ public final class PendingProposal implements Runnable {
             Waiter waiter) {
         this.id = id;
         this.payload = payload;
-        this.startNs = startNs;
-        this.deadlineNs = deadlineNs;
+        this.lifetime = new Lifetime(startNs, deadlineNs);
         this.loop = loop;
         this.waiter = waiter;
     }
 
     /// Names the call that waits for the proposal, and adds the proposal's time to it. Called
     /// before the proposal is passed on.
-    public void madeBy(CallContext client) {
+    public void madeBy(CallContext client, WritePriority classified) {
         call = TrackedCall.of(client);
-        call.stages().enter(CallStage.CONSENSUS, startNs);
+        priority = classified;
+        call.stages().enter(CallStage.CONSENSUS, startNs());
     }
 
     /// Whether a call waits for the proposal; false for a command of the member itself.
@@ -82,28 +85,19 @@ public final class PendingProposal implements Runnable {
         return call == null ? null : call.peer();
     }
 
-    /// Whether a client has made it, and the deadline of its call or of the proposal has passed.
-    public boolean overdue(long nowNs) {
-        return call != null && (nowNs - deadlineNs >= 0
-                || call.deadlineNs() != Long.MAX_VALUE && nowNs - call.deadlineNs() >= 0);
+    /// The time until the deadline of the client's call or of the proposal, whichever is earlier;
+    /// [Long#MAX_VALUE] for a command of the member itself.
+    public long timeLeftNs(long nowNs) {
+        return call == null ? Long.MAX_VALUE : timeLeftNs(call, deadlineNs(), nowNs);
     }
 
-    /// Whether the proposal should be refused, because it would end too late. The estimate is
-    /// raised by half: a write that times out in the log costs as much as one that succeeds.
-    ///
-    /// Only a client's write that Raft has never seen is refused, so it is certainly not applied. A
-    /// login is not, because clients do not repeat it.
-    ///
-    /// @param expectedNs how long the proposal would take if it started now
-    public boolean lacksTime(long expectedNs, long nowNs) {
-        return overdue(nowNs + expectedNs + expectedNs / 2) && handing == Handing.NONE
-                && !relieves() && !payload.decoded().hasAuthenticate();
+    static long timeLeftNs(CallContext call, long deadlineNs, long nowNs) {
+        return Math.min(deadlineNs - nowNs,
+                call.deadlineNs() == Long.MAX_VALUE ? Long.MAX_VALUE : call.deadlineNs() - nowNs);
     }
 
-    /// Whether a client's proposal is exempt from all refusals for overload.
-    public boolean relieves() {
-        return call != null && (call.isCleanUp() || change() != null
-                || ReliefCommands.includes(payload.decoded()));
+    WritePriority priority() {
+        return priority;
     }
 
     /// See [Waiter#visitedKeyCount].
@@ -166,12 +160,12 @@ public final class PendingProposal implements Runnable {
 
     /// The time when the request arrived.
     public long startNs() {
-        return startNs;
+        return lifetime.startNs();
     }
 
     /// The time when the proposal times out.
     public long deadlineNs() {
-        return deadlineNs;
+        return lifetime.deadlineNs();
     }
 
     /// The event loop that runs the callback.

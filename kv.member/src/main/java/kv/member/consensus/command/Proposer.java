@@ -1,6 +1,9 @@
 package kv.member.consensus.command;
 
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -12,22 +15,16 @@ import kv.api.service.CallContext;
 import kv.api.spi.authentication.Identity;
 import kv.api.text.TextFileReader;
 import kv.member.call.CallerIdentifier;
-import kv.member.call.TrackedCall;
 import kv.member.loop.Clock;
 import kv.raft.model.ConfChange;
 
-/// Passes commands to consensus. Any thread.
-///
-/// Refuses a client's command with `too many requests` when more than [#MAX_BACKLOG] entries are
-/// committed and not yet applied, or when [ProposalBudget] has no bytes left. [ReliefCommands] and
-/// the clean-ups after clients are exempt from the first limit, and have a reserve in the second.
+/// Passes the commands that [WriteAdmission] admits to consensus. Any thread.
 public final class Proposer {
 
-    /// etcd's limit of entries that are committed and not yet applied.
-    public static final long MAX_BACKLOG = 5_000;
+    /// A write waits for its preparation for at most its time divided by this.
+    private static final int PREPARATION_DIVISOR = 3;
 
     private final RequestIds ids;
-    private final ProposalBudget budget;
     private final ProposalRegistry registry;
     private final Consumer<PendingProposal> raft;
     private final Clock clock;
@@ -37,12 +34,13 @@ public final class Proposer {
     /// Limits and timeout of proposals.
     ///
     /// @param backlog returns the number of entries that are committed and not yet applied
+    /// @param applyWaitNs returns how long these entries will take; 0 if that is not measured
     /// @param maxRequestBytes maximum size of a client's command. Commands of the member itself
     ///     have no limit, because a checkpoint of many leases may be larger
     /// @param timeoutNs time from the request until `etcdserver: request timed out`
     /// @param check keeps entries out of the log that another member would misread
-    public record Limits(LongSupplier backlog, int maxRequestBytes, long timeoutNs,
-            ProposalCheck check) {
+    public record Limits(LongSupplier backlog, LongSupplier applyWaitNs, int maxRequestBytes,
+            long timeoutNs, ProposalCheck check) {
     }
 
     /// @param callers identifies the user, whose name is stored in the command's header
@@ -55,7 +53,6 @@ public final class Proposer {
             CallerIdentifier callers,
             Limits limits) {
         this.ids = ids;
-        this.budget = registry.budget();
         this.registry = registry;
         this.raft = raft;
         this.clock = clock;
@@ -70,25 +67,45 @@ public final class Proposer {
     ///     member is overloaded
     public void propose(CallContext call, InternalRaftRequest.Builder command,
             PendingProposal.Waiter waiter) {
-        if (limits.backlog().getAsLong() > MAX_BACKLOG && !relieves(call, command)) {
-            throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
-        }
+        raft.accept(admit(call, command, waiter));
+    }
+
+    /// Admits a client's command now, and proposes it when a preparation has ended or has taken too
+    /// long. The request's timeout runs meanwhile.
+    ///
+    /// @param prepare completes its argument when it is done, unless the wait has ended before
+    /// @throws KvException as [#propose] does; the preparation has then not begun
+    public void proposePrepared(CallContext call, InternalRaftRequest.Builder command,
+            PendingProposal.Waiter waiter, Consumer<CompletableFuture<Void>> prepare) {
+        PendingProposal proposal = admit(call, command, waiter);
+        var prepared = new CompletableFuture<Void>();
+        prepared.thenRun(() -> raft.accept(proposal));
+        long waitNs = proposal.timeLeftNs(proposal.startNs()) / PREPARATION_DIVISOR;
+        clock.after(TimeUnit.NANOSECONDS.toMillis(waitNs), () -> prepared.complete(null));
+        prepare.accept(prepared);
+    }
+
+    private PendingProposal admit(CallContext call, InternalRaftRequest.Builder command,
+            PendingProposal.Waiter waiter) {
+        WritePriority priority = WritePriority.of(call, command);
+        long nowNs = clock.nowNs();
+        requireAdmitted(registry.admission().checkArrival(priority, limits.backlog().getAsLong(),
+                limits.applyWaitNs().getAsLong(),
+                PendingProposal.timeLeftNs(call, nowNs + limits.timeoutNs(), nowNs)));
         long id = ids.next();
         CommandPayload payload = encode(id, callers.identify(call), command);
         if (payload.sizeBytes() > limits.maxRequestBytes()) {
             throw new KvException(ErrorCode.REQUEST_TOO_LARGE);
         }
-        if (!budget.admit(payload.sizeBytes())
-                && !(relieves(call, command) && budget.admitRelief(payload.sizeBytes()))) {
-            throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
-        }
-        PendingProposal proposal = enter(id, payload, 0, call.loop(), waiter);
-        proposal.madeBy(call);
-        raft.accept(proposal);
+        PendingProposal proposal = enter(id, payload, priority, 0, call.loop(), waiter);
+        proposal.madeBy(call, priority);
+        return proposal;
     }
 
-    private static boolean relieves(CallContext call, InternalRaftRequest.Builder command) {
-        return TrackedCall.of(call).isCleanUp() || ReliefCommands.includes(command);
+    private static void requireAdmitted(Optional<WriteAdmission.Reason> refusal) {
+        if (refusal.isPresent()) {
+            throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
+        }
     }
 
     /// Proposes a command of the member itself, which may use the reserved memory.
@@ -109,10 +126,7 @@ public final class Proposer {
             PendingProposal.Waiter waiter) {
         long id = ids.next();
         CommandPayload payload = encode(id, callers.memberIdentity(), command);
-        if (!budget.admitInternal(payload.sizeBytes())) {
-            throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
-        }
-        raft.accept(enter(id, payload, term, loop, waiter));
+        raft.accept(enter(id, payload, WritePriority.MEMBER, term, loop, waiter));
         return id;
     }
 
@@ -124,11 +138,8 @@ public final class Proposer {
             LongFunction<byte[]> content, PendingProposal.Waiter waiter) {
         long id = ids.next();
         CommandPayload payload = CommandPayload.ofChange(content.apply(id), change);
-        if (!budget.admitInternal(payload.sizeBytes())) {
-            throw new KvException(ErrorCode.TOO_MANY_REQUESTS);
-        }
-        PendingProposal proposal = enter(id, payload, 0, call.loop(), waiter);
-        proposal.madeBy(call);
+        PendingProposal proposal = enter(id, payload, WritePriority.MEMBER, 0, call.loop(), waiter);
+        proposal.madeBy(call, WritePriority.MEMBER);
         raft.accept(proposal);
     }
 
@@ -140,7 +151,8 @@ public final class Proposer {
     /// A proposer without the [#check()], for a caller that has its own rule for its command.
     public Proposer withoutCheck() {
         return new Proposer(ids, registry, raft, clock, callers, new Limits(limits.backlog(),
-                limits.maxRequestBytes(), limits.timeoutNs(), ProposalCheck.NONE));
+                limits.applyWaitNs(), limits.maxRequestBytes(), limits.timeoutNs(),
+                ProposalCheck.NONE));
     }
 
     /// Generates an id for a lease whose client leaves the choice to the server.
@@ -160,8 +172,9 @@ public final class Proposer {
         return CommandPayload.of(command.build());
     }
 
-    private PendingProposal enter(long id, CommandPayload payload, long term, Executor loop,
-            PendingProposal.Waiter waiter) {
+    private PendingProposal enter(long id, CommandPayload payload, WritePriority priority,
+            long term, Executor loop, PendingProposal.Waiter waiter) {
+        requireAdmitted(registry.admission().reserve(priority, payload.sizeBytes()));
         long nowNs = clock.nowNs();
         PendingProposal proposal =
                 new PendingProposal(id, payload, nowNs, nowNs + limits.timeoutNs(), loop, waiter);

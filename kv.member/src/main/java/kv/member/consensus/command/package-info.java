@@ -5,7 +5,7 @@
 /// - [ProposalCheck] keeps entries out of the log that another member would misread.
 /// - [PendingProposal] is a command together with the callback for its result. [ProposalRegistry]
 ///   finds it when its log entry is applied.
-/// - [ProposalBudget] limits the memory for proposals in flight.
+/// - [WriteAdmission] refuses writes in an overload, by their [WritePriority].
 /// - [CommandPayload] is the content of a log entry, which kv.raft does not interpret.
 /// - [RequestIds] generates etcd's request ids.
 /// - [RequestMeters] counts requests and logs slow ones.

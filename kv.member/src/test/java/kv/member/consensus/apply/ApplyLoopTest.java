@@ -31,10 +31,11 @@ import kv.member.consensus.ReadRequest;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.KeyCounts;
 import kv.member.consensus.command.PendingProposal;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.RequestMeters;
 import kv.member.consensus.command.SlowRequests;
+import kv.member.consensus.command.WriteAdmission;
+import kv.member.consensus.command.WritePriority;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
 import kv.member.service.auth.token.SimpleTokens;
@@ -56,7 +57,7 @@ class ApplyLoopTest {
     private final MvccStore store = MvccStore.open(new HeapEngine(HeapState.EMPTY),
             MvccOptions.defaults().withBatchBytes(16L << 20),
             revision -> ResponseHeader.getDefaultInstance());
-    private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1));
+    private final ProposalRegistry registry = new ProposalRegistry(new WriteAdmission(1));
     private final AtomicInteger engineWakeups = new AtomicInteger();
     private long queuedIndex;
     private final EntryClock clock = new EntryClock();
@@ -223,7 +224,7 @@ class ApplyLoopTest {
                 heard.add(((TxnResponse) response).getResponses(0).getResponseDeleteRange()
                         .getDeleted());
             }
-        });
+        }, WritePriority.NORMAL);
         registry.add(proposal);
         apply.apply(List.of(put(1), new Entry(1, 2, EntryKind.NORMAL, deletion)));
         applyAllThatIsPossible();
@@ -256,16 +257,7 @@ class ApplyLoopTest {
                 .mapToObj(ApplyLoopTest::put).toList());
         queuedIndex += addedCount;
         clock.nsPerEntry = msPerEntry * MS;
-        apply.turn(clock.nowNs());
-    }
-
-    @Test
-    void appliesSlowEntriesForAQuarterOfASecondBeforeItsThreadDoesOtherWork() {
-        turn(100, 10);
-
         apply.doWork(clock.nowNs());
-
-        assertEquals(1 + 25, store.view().appliedIndex());
     }
 
     @Test

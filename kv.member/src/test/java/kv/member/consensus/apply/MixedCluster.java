@@ -26,12 +26,12 @@ import kv.member.cluster.version.ReportedProgram;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.KeyCounts;
 import kv.member.consensus.command.PendingProposal;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.Proposer;
 import kv.member.consensus.command.RequestIds;
 import kv.member.consensus.command.RequestMeters;
 import kv.member.consensus.command.SlowRequests;
+import kv.member.consensus.command.WriteAdmission;
 import kv.member.loop.Clock;
 import kv.member.loop.Wakeup;
 import kv.member.service.Headers;
@@ -68,7 +68,7 @@ final class MixedCluster {
 
     MixedCluster(int voters) {
         MetricRegistry metrics = MetricRegistry.none();
-        ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1 << 20));
+        ProposalRegistry registry = new ProposalRegistry(new WriteAdmission(1 << 20));
         loop = new ApplyLoop(new ApplyLoop.Parts(store, cluster, alarms,
                 new SimpleTokens(Long.MAX_VALUE, Clock.SYSTEM, new Random(1), 0), registry,
                 new CommandMeter(metrics, new RequestMeters(Clock.SYSTEM, new KeyCounts(metrics),
@@ -77,7 +77,8 @@ final class MixedCluster {
         MemberSurvey survey = new MemberSurvey(1, () -> localVersion, cluster::membership,
                 unused -> CompletableFuture.completedFuture(program()), unused -> linkedSinceNs);
         Proposer proposer = new Proposer(new RequestIds(1, 1), registry, proposed::add,
-                Clock.SYSTEM, CallerIdentifier.UNKNOWN, new Proposer.Limits(() -> 0, 1 << 16, 1,
+                Clock.SYSTEM, CallerIdentifier.UNKNOWN, new Proposer.Limits(
+                        () -> 0, () -> 0, 1 << 16, 1,
                         new OldestMemberCheck(survey, cluster, alarms, store::view)));
         versions = new VersionMonitor(survey,
                 new ApplyRulesAgreement(survey, cluster, () -> features, () -> takenOver, proposer),

@@ -39,7 +39,7 @@ class PendingProposalTest {
 
     @Test
     void onlyOnePartyMayCompleteIt() {
-        var registry = new ProposalRegistry(new ProposalBudget(1));
+        var registry = new ProposalRegistry(new WriteAdmission(1));
         registry.add(proposal);
 
         assertTrue(proposal.claim());
@@ -66,10 +66,10 @@ class PendingProposalTest {
     }
 
     @Test
-    void aCallWithoutADeadlineIsNotOverdueWhenTheClockIsNegative() {
-        proposal.madeBy(ClientCall.unlimited());
+    void aCallWithoutADeadlineHasTimeLeftWhenTheClockIsNegative() {
+        proposal.madeBy(ClientCall.unlimited(), WritePriority.NORMAL);
 
-        assertFalse(proposal.overdue(-5));
+        assertEquals(6, proposal.timeLeftNs(-5));
     }
 
     @Test

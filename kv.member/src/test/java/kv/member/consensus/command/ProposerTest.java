@@ -31,14 +31,14 @@ class ProposerTest {
     private static final int MAX_REQUEST_BYTES = 1_000;
 
     private final List<PendingProposal> proposed = new ArrayList<>();
-    private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1 << 20));
+    private final ProposalRegistry registry = new ProposalRegistry(new WriteAdmission(1 << 20));
     private long backlog;
     private final Proposer proposer = proposer(ProposalCheck.NONE);
 
     private Proposer proposer(ProposalCheck check) {
         return new Proposer(new RequestIds(-1, 1), registry, proposed::add, Clock.SYSTEM,
                 CallerIdentifier.UNKNOWN,
-                new Proposer.Limits(() -> backlog, MAX_REQUEST_BYTES, 1, check));
+                new Proposer.Limits(() -> backlog, () -> 0, MAX_REQUEST_BYTES, 1, check));
     }
 
     private void put() {
@@ -55,6 +55,10 @@ class ProposerTest {
                 ConfChange.single(ConfChange.Kind.REMOVE, 2), unused -> new byte[1], Waiter.NONE);
     }
 
+    private void fill(WritePriority priority, long bytes) {
+        assertEquals(Optional.empty(), registry.admission().reserve(priority, bytes));
+    }
+
     private static void assertOverloaded(Executable proposal) {
         assertEquals(Optional.of(ErrorCode.TOO_MANY_REQUESTS),
                 assertThrows(KvException.class, proposal).code());
@@ -66,7 +70,8 @@ class ProposerTest {
         var callers = (CallerIdentifier) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {CallerIdentifier.class}, (proxy, method, arguments) -> caller);
         var asCaller = new Proposer(new RequestIds(-1, 1), registry, proposed::add, Clock.SYSTEM,
-                callers, new Proposer.Limits(() -> 0, MAX_REQUEST_BYTES, 1, ProposalCheck.NONE));
+                callers, new Proposer.Limits(
+                        () -> 0, () -> 0, MAX_REQUEST_BYTES, 1, ProposalCheck.NONE));
 
         var refusal = assertThrows(KvException.class, () -> asCaller.propose(
                 ClientCall.unlimited(), InternalRaftRequest.newBuilder(), Waiter.NONE));
@@ -76,30 +81,32 @@ class ProposerTest {
 
     @Test
     void refusesOnlyClientsWhileApplyIsFarBehind() {
-        backlog = Proposer.MAX_BACKLOG;
+        backlog = WriteAdmission.MAX_BACKLOG;
         put();
         backlog++;
         assertOverloaded(this::put);
         putOwn();
         assertEquals(2, registry.size());
+        assertEquals(1, registry.admission().refusalCount(WriteAdmission.Reason.APPLY_BACKLOG));
     }
 
     @Test
     void keepsAnEighthOfTheMemoryForItselfAndForChangesOfMembers() {
-        assertTrue(registry.budget().admit(7 << 17));
+        fill(WritePriority.NORMAL, 7 << 17);
         assertOverloaded(this::put);
         putOwn();
         changeMembers();
 
-        assertTrue(registry.budget().admitInternal((1 << 20) - registry.budget().usedBytes()));
+        fill(WritePriority.MEMBER, (1 << 20) - registry.admission().usedBytes());
         assertOverloaded(this::putOwn);
         assertOverloaded(this::changeMembers);
-        assertEquals(1 << 20, registry.budget().usedBytes(), "a refusal reserves nothing");
+        assertEquals(1 << 20, registry.admission().usedBytes(), "a refusal reserves nothing");
+        assertEquals(3, registry.admission().refusalCount(WriteAdmission.Reason.MEMORY));
     }
 
     @Test
     void admitsAProposalAboveTheWholeLimitIfNoOtherIsUnderWay() {
-        assertTrue(registry.budget().admit(2 << 20));
+        fill(WritePriority.NORMAL, 2 << 20);
     }
 
     @Test
@@ -171,12 +178,12 @@ class ProposerTest {
         "delete_range { key: 'a' }",
         "txn { compare { key: 'a' } success { request_delete_range { key: 'a' } } }"})
     void admitsReliefInAnOverloadWithHalfOfTheReserve(String command) throws Exception {
-        backlog = Proposer.MAX_BACKLOG + 1;
-        assertTrue(registry.budget().admit(7 << 17));
+        backlog = WriteAdmission.MAX_BACKLOG + 1;
+        fill(WritePriority.NORMAL, 7 << 17);
         propose(command);
         assertEquals(1, proposed.size());
 
-        assertTrue(registry.budget().admitInternal(1 << 16));
+        fill(WritePriority.MEMBER, 1 << 16);
         assertOverloaded(() -> propose(command));
         putOwn();
     }
@@ -187,7 +194,7 @@ class ProposerTest {
         "txn { success { request_delete_range { key: 'a' range_end: 'b' } } }",
         "txn { success { request_delete_range { key: 'a' } } failure { request_put {} } }"})
     void otherCommandsAreNoRelief(String command) {
-        backlog = Proposer.MAX_BACKLOG + 1;
+        backlog = WriteAdmission.MAX_BACKLOG + 1;
         assertOverloaded(() -> propose(command));
     }
 }

@@ -9,13 +9,15 @@ class WindowSizeTest {
     private static final long MS = 1_000_000;
     private static final long MIB = 1 << 20;
 
-    private final WindowSize size = new ProposalBudget(256 * MIB).newWindowSize();
+    private long timeoutNs = 7_000 * MS;
+    private final WindowSize size = new WindowSize(256 * MIB);
 
     /// Sends full windows through a cluster that takes at least `idleMs`.
     private long sizeAfterRounds(int count, long idleMs, long mibPerSecond) {
         for (int i = 0; i < count; i++) {
             size.onFinished(size.bytes(),
-                    Math.max(idleMs * MS, size.bytes() * 1_000 * MS / (mibPerSecond * MIB)));
+                    Math.max(idleMs * MS, size.bytes() * 1_000 * MS / (mibPerSecond * MIB)),
+                    timeoutNs);
         }
         return size.bytes();
     }
@@ -24,7 +26,6 @@ class WindowSizeTest {
     void staysSmallWithAShortDelay() {
         size.setDelay(6 * MS);
         assertEquals(MIB, sizeAfterRounds(10, 0, 1_000));
-        assertEquals(0, size.allowedNs());
     }
 
     @Test
@@ -47,23 +48,38 @@ class WindowSizeTest {
     void aSingleProposalShrinksItOnlyIfItIsSlow() {
         size.setDelay(340 * MS);
         sizeAfterRounds(2, 100, 1_000);
-        size.onFinished(5_000, 1_000 * MS);
+        size.onFinished(5_000, 1_000 * MS, timeoutNs);
         assertEquals(4 * MIB, size.bytes());
-        size.onFinished(5_000, 1_001 * MS);
+        size.onFinished(5_000, 1_001 * MS, timeoutNs);
         assertEquals(MIB, size.bytes());
     }
 
     @Test
     void aSlowProposalNeverEnlargesIt() {
         size.setDelay(340 * MS);
-        size.onFinished(16 * MIB, 2_000 * MS);
+        size.onFinished(16 * MIB, 2_000 * MS, timeoutNs);
         assertEquals(MIB, size.bytes());
+    }
+
+    @Test
+    void onAThinLinkItShrinksToAThirdOfTheTimeoutAndRecovers() {
+        timeoutNs = 1_500 * MS;
+        assertEquals(MIB / 2, sizeAfterRounds(3, 0, 1));
+        assertEquals(WindowSize.MIN_BYTES, sizeAfterRounds(1, 1_400, 1));
+        assertEquals(MIB, sizeAfterRounds(2, 0, 1_000));
+    }
+
+    @Test
+    void aShortTimeoutDoesNotShrinkItBehindALongDelay() {
+        timeoutNs = 1_000 * MS;
+        size.setDelay(340 * MS);
+        assertEquals(32 * MIB, sizeAfterRounds(20, 680, 1_000));
     }
 
     @Test
     void littleMemoryLeavesTheSmallestSize() {
         var small = new WindowSize(1_000);
-        small.onFinished(MIB, 1);
+        small.onFinished(MIB, 1, timeoutNs);
         assertEquals(MIB, small.bytes());
     }
 }

@@ -25,10 +25,10 @@ import kv.member.consensus.apply.Alarms;
 import kv.member.consensus.apply.ApplyLoop;
 import kv.member.consensus.apply.CommandMeter;
 import kv.member.consensus.command.KeyCounts;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.RequestMeters;
 import kv.member.consensus.command.SlowRequests;
+import kv.member.consensus.command.WriteAdmission;
 import kv.member.loop.Clock;
 import kv.member.loop.Stopwatch;
 import kv.member.loop.Wakeup;
@@ -53,7 +53,7 @@ class StateHashesTest {
             new Cluster(store.view().tables(), new LearnerLimit(1)),
             new Alarms(store.view().tables()),
             new SimpleTokens(Long.MAX_VALUE, Clock.SYSTEM, new Random(1), 0),
-            new ProposalRegistry(new ProposalBudget(1)),
+            new ProposalRegistry(new WriteAdmission(1)),
             new CommandMeter(metrics, new RequestMeters(Clock.SYSTEM, new KeyCounts(metrics),
                     new SlowRequests(metrics, Long.MAX_VALUE)))),
             event -> { }, Wakeup.NONE, Wakeup.NONE);

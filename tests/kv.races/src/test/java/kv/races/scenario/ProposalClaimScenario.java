@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.concurrent.atomic.AtomicInteger;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalRegistry;
+import kv.member.consensus.command.WriteAdmission;
+import kv.member.consensus.command.WritePriority;
 import kv.races.fray.PlantedBug;
 import kv.races.fray.Scenario;
 
@@ -22,21 +23,20 @@ public final class ProposalClaimScenario implements Runnable {
     private static final long ID = 7;
     private static final long DEADLINE_NS = 1;
 
-    private final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(1 << 20));
+    private final ProposalRegistry registry = new ProposalRegistry(new WriteAdmission(1 << 20));
     private final AtomicInteger takenCount = new AtomicInteger();
 
     @Override
     public void run() {
         CommandPayload payload = CommandPayload.ofBytes(new byte[10]);
-        assertTrue(registry.budget().admit(payload.sizeBytes()));
+        assertTrue(registry.admission().reserve(WritePriority.NORMAL, 10).isEmpty());
         registry.add(new PendingProposal(
                 ID, payload, 0, DEADLINE_NS, Runnable::run, PendingProposal.Waiter.NONE));
 
-        Threads.concurrently(() -> takenCount.addAndGet(registry.take(ID) == null ? 0 : 1),
-                () -> takenCount.addAndGet(registry.takeExpired(DEADLINE_NS).size()),
-                () -> takenCount.addAndGet(registry.takeAll().size()));
+        Runnable take = () -> takenCount.addAndGet(registry.take(ID) == null ? 0 : 1);
+        Threads.concurrently(take, take, take);
 
         assertEquals(1, takenCount.get());
-        assertEquals(0, registry.budget().usedBytes(), "bytes of proposals");
+        assertEquals(0, registry.admission().usedBytes(), "bytes of proposals");
     }
 }

@@ -18,7 +18,7 @@ public final class ProposalEndScenario implements Runnable {
     public void run() {
         Threads.concurrently(this::writeAndRead, this::writeAndRead, this::timeOutAndStop);
 
-        assertEquals(0, leader.running.registry.budget().usedBytes(), "bytes of proposals");
+        assertEquals(0, leader.running.registry.admission().usedBytes(), "bytes of proposals");
     }
 
     private void writeAndRead() {

@@ -66,7 +66,7 @@ final class RunningLeader implements AutoCloseable {
                 new Outputs(), running.registry, raftThread);
         proposer = new Proposer(new RequestIds(ID, 0), running.registry, raft::propose,
                 running.clock, CallerIdentifier.UNKNOWN,
-                new Proposer.Limits(() -> 0, MAX_BYTES, TIMEOUT_NS, ProposalCheck.NONE));
+                new Proposer.Limits(() -> 0, () -> 0, MAX_BYTES, TIMEOUT_NS, ProposalCheck.NONE));
         reads = new Reads(raft, running.apply, running.clock, TIMEOUT_NS, MAX_BYTES);
         Loop wal = nowNs -> writes.drain(1, this::tellRaft);
         walThread.start(List.of(wal));
@@ -150,11 +150,6 @@ final class RunningLeader implements AutoCloseable {
 
         @Override
         public long delayNs(long leader) {
-            return 0;
-        }
-
-        @Override
-        public long applyWaitNs() {
             return 0;
         }
 

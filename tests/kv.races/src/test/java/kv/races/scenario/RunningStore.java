@@ -18,10 +18,10 @@ import kv.member.consensus.apply.EngineLoop;
 import kv.member.consensus.apply.EngineMeter;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.KeyCounts;
-import kv.member.consensus.command.ProposalBudget;
 import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.RequestMeters;
 import kv.member.consensus.command.SlowRequests;
+import kv.member.consensus.command.WriteAdmission;
 import kv.member.loop.LoopThread;
 import kv.member.loop.Stopwatch;
 import kv.member.service.auth.token.SimpleTokens;
@@ -36,7 +36,7 @@ import kv.store.rows.TableRows;
 final class RunningStore implements AutoCloseable {
 
     final ManualClock clock = new ManualClock();
-    final ProposalRegistry registry = new ProposalRegistry(new ProposalBudget(16 << 20));
+    final ProposalRegistry registry = new ProposalRegistry(new WriteAdmission(16 << 20));
     final MvccStore store;
     final ApplyLoop apply;
     final EngineLoop engine;

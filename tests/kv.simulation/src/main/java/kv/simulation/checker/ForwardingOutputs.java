@@ -93,11 +93,6 @@ public class ForwardingOutputs implements RaftOutputs {
     }
 
     @Override
-    public long applyWaitNs() {
-        return real.applyWaitNs();
-    }
-
-    @Override
     public ErrorCode timeout(long startNs) {
         return real.timeout(startNs);
     }

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.service.KvService;
+import kv.member.MemberLoops;
 import kv.member.loop.Loop;
 
 /// Injects faults that imitate large entries and slow syncs: for a while, each turn in which a loop
@@ -35,7 +36,9 @@ final class SlowLoopFaults {
 
     /// Slows down the syncs of the log.
     static void slowDownLog(Cluster cluster, Machine victim, SplittableRandom random) {
-        slow(cluster, victim, victim.running().member().loops().wal(), random);
+        MemberLoops loops = victim.running().member().loops();
+        slow(cluster, victim,
+                victim.founders().size() == 1 ? loops.walAfterApply() : loops.wal(), random);
     }
 
     private static void slow(Cluster cluster, Machine victim, Loop loop, SplittableRandom random) {

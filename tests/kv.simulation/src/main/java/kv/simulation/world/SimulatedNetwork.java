@@ -39,6 +39,9 @@ public final class SimulatedNetwork {
     private final boolean[][] cut;
     /// The time at which the connection between two machines was last cut or restored.
     private final long[][] changedNs;
+    /// Null for a machine whose bandwidth has no limit.
+    private final ThinLink[] thinLinks;
+    private final long[] offeredBytes;
     private NetworkConditions conditions = NetworkConditions.HEALTHY;
     private boolean mixed;
 
@@ -52,6 +55,8 @@ public final class SimulatedNetwork {
         this.links = new SimulatedLinks[machines];
         this.cut = new boolean[machines][machines];
         this.changedNs = new long[machines][machines];
+        this.thinLinks = new ThinLink[machines];
+        this.offeredBytes = new long[machines];
     }
 
     /// Returns the peer URL of a machine.
@@ -71,6 +76,16 @@ public final class SimulatedNetwork {
     /// Changes the rates of lost and duplicated messages, and the latency.
     public void conditions(NetworkConditions now) {
         conditions = now;
+    }
+
+    /// Limits what a machine sends in Raft's messages, other than snapshots.
+    public void limitBandwidth(int machine, long bytesPerSecond) {
+        thinLinks[machine] = new ThinLink(world.timeline(), bytesPerSecond);
+    }
+
+    /// The size of all messages that limited links have taken for a machine.
+    public long offeredBytes(int machine) {
+        return offeredBytes[machine];
     }
 
     /// From now on, a member that starts may have the links of an earlier program.
@@ -181,7 +196,16 @@ public final class SimulatedNetwork {
     }
 
     private void carry(SimulatedLinks from, int to, Message message) {
-        later(to, () -> deliver(from, links[to], message));
+        Runnable travel = () -> later(to, () -> deliver(from, links[to], message));
+        ThinLink link = thinLinks[from.machine()];
+        if (link == null) {
+            travel.run();
+        } else {
+            offeredBytes[to] += message.getSerializedSize();
+            // As between real members, appends have a stream of their own.
+            link.send(List.of(to, message.getType() == MessageType.MsgApp),
+                    message.getSerializedSize(), travel);
+        }
     }
 
     /// Runs an action on a machine after a delay, unless the machine has crashed or restarted in

@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import kv.member.InternalLimits;
 import kv.raft.model.RaftConfig;
 import kv.simulation.plant.PlantedBug;
+import kv.simulation.plant.SlowDisks;
 import kv.simulation.world.Invariants;
 import kv.simulation.world.World;
 

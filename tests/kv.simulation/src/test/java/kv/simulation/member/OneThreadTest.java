@@ -4,18 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.PutRequest;
 import kv.member.loop.Loop;
 import kv.member.service.lease.expiry.Renewal;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Tests leases while the single thread of a sole voter is blocked.
+/// Tests leases and writes while the single thread of a sole voter is blocked.
 class OneThreadTest {
 
     private static final long SECOND_MS = 1_000;
@@ -81,5 +83,24 @@ class OneThreadTest {
     void aLeaseExpiresAlthoughEachRoundIsLongerThanARequestMayTake() {
         runRounds(3, 20_000, () -> { });
         assertFalse(leaseExists());
+    }
+
+    @Test
+    void allThatIsCommittedIsAppliedBeforeTheNextSync() throws Exception {
+        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a"))
+                .setValue(ByteString.copyFrom(new byte[4_000])).build();
+        for (int i = 0; i < 1_000; i++) { // more than Raft hands over for one turn of apply
+            users.start("etcdserverpb.KV/Put", put, new ServedCall(world, ""));
+        }
+        runRounds(1, 0, () -> { });
+        long syncedIndex = world.member().loops().wal().durableIndex();
+        users.start("etcdserverpb.KV/Put", put, new ServedCall(world, ""));
+
+        for (int i = 0; i < 10 && world.member().loops().wal().durableIndex() == syncedIndex; i++) {
+            runRounds(1, 0, () -> { });
+        }
+
+        assertEquals(syncedIndex + 1, world.member().loops().wal().durableIndex());
+        assertEquals(syncedIndex, world.member().state().store().view().appliedIndex());
     }
 }

@@ -158,7 +158,7 @@ class PrefixQuotaTest {
         assertEquals(ErrorCode.TOO_MANY_REQUESTS.text(), lastRefusal);
 
         assertAdmitted(put("k/a", VALUE_BYTES + 1));
-        assertEquals(0, world.member().state().proposalRegistry().budget().usedBytes());
+        assertEquals(0, world.member().state().proposalRegistry().admission().usedBytes());
     }
 
     private void define(String json) throws Exception {

@@ -3,8 +3,10 @@ package kv.simulation.member;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +19,7 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.service.KvService;
 import kv.api.service.Reply;
 import kv.member.MemberLoops;
+import kv.member.call.TrackedCall;
 import kv.member.loop.Clock;
 import kv.member.service.ReadLane;
 import kv.simulation.world.ImpatientCall;
@@ -42,6 +45,8 @@ final class SlowDiskRun {
     private final Queue<Runnable> readThread = new ArrayDeque<>();
     private final SplittableRandom disk;
     private final Consumer<ReadLane.Task> queue;
+    /// A put that has gone on without its value reads nothing when its turn comes.
+    private final Set<MessageLite> answeredPuts = new HashSet<>();
     private int nextKey;
 
     /// Makes a queue of reads from its thread and the clock.
@@ -91,7 +96,8 @@ final class SlowDiskRun {
             return;
         }
         queue.accept(new ReadLane.Task(task.lane(), task.call(), task.begun(), () -> {
-            if (!task.call().cancelled()) {
+            if (!task.call().cancelled()
+                    && !answeredPuts.contains(TrackedCall.of(task.call()).request())) {
                 pass(READ_MS + STEP_MS * disk.nextInt(-2, 3));
             }
             task.run();
@@ -162,7 +168,8 @@ final class SlowDiskRun {
         if (nextKey > KEY_COUNT) {
             throw new AssertionError("all values are in memory");
         } else if (writes) {
-            kv().put(call, PutRequest.newBuilder().setKey(key).setPrevKv(true).build(), reply(end));
+            PutRequest put = PutRequest.newBuilder().setKey(key).setPrevKv(true).build();
+            kv().put(call, put, reply(end.andThen(_ -> answeredPuts.add(put))));
         } else {
             kv().range(call, RangeRequest.newBuilder().setKey(key).build(), reply(end));
         }

@@ -1,4 +1,4 @@
-package kv.simulation.cluster;
+package kv.simulation.plant;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,36 +12,42 @@ import kv.raft.model.HardState;
 import kv.raft.model.Ready;
 import kv.raft.model.SnapshotMeta;
 import kv.simulation.checker.ForwardingOutputs;
-import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.Timeline;
 import kv.simulation.world.World;
 
 /// Makes the syncs of the members' logs take time. Writes that arrive during a sync are batched
 /// into the next one. This class hooks into a member as a planted bug does, and so wraps the run's
 /// bug.
-final class SlowDisks implements PlantedBug {
+public final class SlowDisks implements PlantedBug {
 
     private final World world;
     private final Timeline timeline;
     private final PlantedBug bug;
     private final Map<Long, Long> syncNs = new HashMap<>();
     private final Map<Long, Long> pausedUntilNs = new HashMap<>();
+    private long bytesPerSecond = Long.MAX_VALUE;
     private Disk newestDisk;
 
-    SlowDisks(World world, PlantedBug bug) {
+    /// @param bug the bug of the run
+    public SlowDisks(World world, PlantedBug bug) {
         this.world = world;
         this.timeline = world.timeline();
         this.bug = bug;
     }
 
     /// Makes each later log sync of a member take `ns`.
-    void slowDown(long member, long ns) {
+    public void slowDown(long member, long ns) {
         trace(member, "takes for each sync", ns);
         syncNs.put(member, ns);
     }
 
+    /// Limits how fast each member writes entries to its log.
+    public void limitThroughput(long limitBytesPerSecond) {
+        bytesPerSecond = limitBytesPerSecond;
+    }
+
     /// Keeps all log syncs of a member from completing for the next `ns`.
-    void pause(long member, long ns) {
+    public void pause(long member, long ns) {
         trace(member, "pauses for", ns);
         pausedUntilNs.put(member, timeline.nowNs() + ns);
     }
@@ -78,6 +84,7 @@ final class SlowDisks implements PlantedBug {
         private long memberId;
         private List<Runnable> nextBatch = new ArrayList<>();
         private boolean nextBatchNeedsSync;
+        private long nextBatchBytes;
         private boolean busy;
 
         Disk(RaftOutputs real) {
@@ -86,6 +93,7 @@ final class SlowDisks implements PlantedBug {
 
         @Override
         public void write(Ready.Persist write) {
+            write.entries().forEach(entry -> nextBatchBytes += entry.sizeBytes());
             add(() -> super.write(write), write.mustSync());
         }
 
@@ -109,8 +117,10 @@ final class SlowDisks implements PlantedBug {
 
         private void beginBatch() {
             List<Runnable> batch = nextBatch;
-            timeline.after(nextBatchNeedsSync ? syncNs.getOrDefault(memberId, 0L) : 0,
+            long writeNs = TimeUnit.SECONDS.toNanos(nextBatchBytes) / bytesPerSecond;
+            timeline.after(writeNs + (nextBatchNeedsSync ? syncNs.getOrDefault(memberId, 0L) : 0),
                     () -> endBatch(batch));
+            nextBatchBytes = 0;
             nextBatch = new ArrayList<>();
             nextBatchNeedsSync = false;
             busy = true;
