@@ -36,7 +36,7 @@ record HttpEntrances(HttpClient http, URI server) {
         return !method.startsWith("grpc.health") && !method.endsWith("RangeStream");
     }
 
-    private static String path(String method) {
+    static String path(String method) {
         String[] names = method.substring(method.lastIndexOf('.') + 1).split("/");
         List<String> words = new ArrayList<>(List.of(names[1].split("(?=[A-Z][a-z])")));
         if (words.size() > 1 && words.getFirst().equals(names[0])) {

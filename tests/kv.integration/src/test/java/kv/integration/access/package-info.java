@@ -8,4 +8,6 @@
 ///
 /// `EntranceRulesIT` checks the other rules at these entrances, `/kvd/` and the v2 proxy:
 /// the end of a token, refusals in the audit, `forwarded_for`, limits and unusual names.
+///
+/// `AccessModelIT` withdraws access at random while calls are open, and judges them by a model.
 package kv.integration.access;

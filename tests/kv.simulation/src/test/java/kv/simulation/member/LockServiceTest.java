@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnRequest;
@@ -73,6 +74,18 @@ class LockServiceTest {
         assertEquals(List.of(queue.watches().get(1)), queue.openWatches());
         third.leave();
         assertEquals(List.of(), queue.openWatches());
+    }
+
+    @Test
+    void aWatchWhoseLoginHasEndedIsReplaced() {
+        ServedCall second = lock(2);
+        queue.watches().getFirst().responses().fail(new KvException(StatusCode.UNAVAILABLE,
+                "etcdserver: authentication was enabled or the password was changed;"
+                        + " log in and watch again"));
+
+        assertEquals(queue.openWatches(), queue.watches().subList(1, 2));
+        queue.delete("k/1");
+        assertEquals("", second.refusal());
     }
 
     @Test

@@ -3,6 +3,8 @@ package kv.simulation.member;
 import static kv.simulation.member.LockQueueFixture.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.EnumSource.Mode.EXCLUDE;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -10,26 +12,42 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kv.api.ErrorCode;
+import kv.api.KvException;
 import kv.api.pb.authpb.Permission;
+import kv.api.pb.etcdserverpb.AuthDisableRequest;
+import kv.api.pb.etcdserverpb.AuthEnableRequest;
 import kv.api.pb.etcdserverpb.AuthRoleAddRequest;
 import kv.api.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.AuthUserChangePasswordRequest;
 import kv.api.pb.etcdserverpb.AuthUserDeleteRequest;
 import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
+import kv.api.pb.etcdserverpb.AuthUserRevokeRoleRequest;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.HashRequest;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
+import kv.api.pb.etcdserverpb.SnapshotRequest;
+import kv.api.pb.etcdserverpb.WatchCreateRequest;
+import kv.api.pb.etcdserverpb.WatchRequest;
+import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.v3electionpb.CampaignRequest;
 import kv.api.pb.v3electionpb.LeaderRequest;
 import kv.api.pb.v3electionpb.LeaderResponse;
 import kv.api.pb.v3lockpb.LockRequest;
+import kv.api.service.CallGate;
+import kv.api.service.MaintenanceService;
+import kv.api.service.ReplyStream;
+import kv.api.service.RequestSink;
+import kv.api.service.WatchService;
 import kv.api.spi.authentication.Authenticator;
 import kv.api.spi.authentication.Credential;
 import kv.api.spi.authentication.Verdict;
@@ -41,19 +59,24 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tests calls that wait in a queue while their credentials age and the users change. The keys
-/// `k/1` and `k/2` are ahead of ann's `k/3`, so her call begins a new watch after each change.
+/// Tests calls that wait in a queue, and the watches on which they rest, while their credentials
+/// age and the users change. The keys `k/1` and `k/2` are ahead of ann's `k/3`, so her call begins
+/// a new watch after each change.
 class QueueAccessTest {
 
     private static final ByteString NAME = text("k");
     private static final long TOKEN_LIFE_NS = TimeUnit.SECONDS.toNanos(301);
     private static final long ISSUER_LIFE_SECONDS = 10_000;
     private static final int TURNS = 300;
+    private static final String DENIED =
+            "rpc error: code = PermissionDenied desc = etcdserver: permission denied";
 
     @TempDir
     private Path directory;
     private SimulatedMember world;
     private MemberUsers users;
+    /// What a watch stream has sent: keys, reasons of cancellations, and the status of its end.
+    private final List<String> seen = new ArrayList<>();
 
     private enum Proof { SIMPLE_TOKEN, SIGNED_TOKEN, ISSUER_TOKEN, CERTIFICATE }
 
@@ -146,8 +169,7 @@ class QueueAccessTest {
     @MethodSource("callsWithAPassword")
     void aNewPasswordEndsTheAccess(Proof proof, CallType type) throws Exception {
         ServedCall call = await(type, start(proof));
-        asRoot("Auth/UserChangePassword",
-                AuthUserChangePasswordRequest.newBuilder().setName("ann").setPassword("new"));
+        changePassword();
 
         assertFailsAndLeaves(call, ErrorCode.INVALID_AUTH_TOKEN);
     }
@@ -201,6 +223,125 @@ class QueueAccessTest {
                 .map(leader -> ((LeaderResponse) leader).getKv().getKey().toStringUtf8()).toList());
     }
 
+    @ParameterizedTest
+    @EnumSource(mode = EXCLUDE, names = "ISSUER_TOKEN")
+    void aWatchOutlivesItsTokenButNotItsUser(Proof proof) throws Exception {
+        watch(open(start(proof)), "k/1");
+        world.rest(TOKEN_LIFE_NS);
+        deleteUser("bob");
+        put("k/1");
+        deleteUser("ann");
+        put("k/1");
+
+        assertEquals(List.of("k/1", DENIED), seen);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EXCLUDE, names = "ISSUER_TOKEN")
+    void aNewPasswordEndsTheStream(Proof proof) throws Exception {
+        watch(open(start(proof)), "k/1");
+        changePassword();
+        put("k/1");
+
+        assertEquals(List.of("UNAVAILABLE"), seen);
+    }
+
+    @Test
+    void aNarrowerRoleCancelsOnlyTheWatchersBeyondIt() throws Exception {
+        RequestSink<WatchRequest> stream = open(start(Proof.SIMPLE_TOKEN));
+        watch(stream, "k/1");
+        grantRoot();
+        watch(stream, "secret");
+        revokeRoot();
+        put("secret");
+        put("k/1");
+
+        assertEquals(List.of(DENIED, "k/1"), seen);
+    }
+
+    @Test
+    void aWatchOutlivesAuthDisableButNotAuthEnable() throws Exception {
+        RequestSink<WatchRequest> stream = open(start(Proof.CERTIFICATE));
+        watch(stream, "k/1");
+        asRoot("Auth/AuthDisable", AuthDisableRequest.newBuilder());
+        watch(stream, "secret");
+        put("k/1");
+        asRoot("Auth/AuthEnable", AuthEnableRequest.newBuilder());
+        put("secret");
+
+        assertEquals(List.of("k/1", "UNAVAILABLE"), seen);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWaiterWithACertificateOutlivesAuthEnable(CallType type) throws Exception {
+        ServedCall call = start(Proof.CERTIFICATE);
+        asRoot("Auth/AuthDisable", AuthDisableRequest.newBuilder());
+        await(type, call);
+        asRoot("Auth/AuthEnable", AuthEnableRequest.newBuilder());
+        assertFalse(call.ended(), call::refusal);
+        releaseAll();
+
+        assertEquals("", call.refusal());
+    }
+
+    @Test
+    void anObserverWithACertificateGetsEachValueOnceAcrossAuthEnable() throws Exception {
+        ServedCall call = start(Proof.CERTIFICATE).takingAllMessages();
+        asRoot("Auth/AuthDisable", AuthDisableRequest.newBuilder());
+        users.start("v3electionpb.Election/Observe",
+                LeaderRequest.newBuilder().setName(text("k")).build(), call);
+        runUntilIdle();
+        put("k/1");
+        asRoot("Auth/AuthEnable", AuthEnableRequest.newBuilder());
+        put("k/1");
+
+        assertEquals(List.of(1L, 2L, 3L), call.messages().stream()
+                .map(leader -> ((LeaderResponse) leader).getKv().getVersion()).toList());
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EXCLUDE, names = "ISSUER_TOKEN")
+    void aPluginsStreamOutlivesItsTokenButNotItsRoleOrPassword(Proof proof) throws Exception {
+        start(proof);
+        grantRoot();
+        BooleanSupplier allowed = world.services().find(CallGate.class).orElseThrow()
+                .admitLasting(callOfAnn(proof), HashRequest.getDefaultInstance());
+        world.rest(TOKEN_LIFE_NS);
+        deleteUser("bob");
+        assertTrue(allowed.getAsBoolean());
+        revokeRoot();
+        assertFalse(allowed.getAsBoolean());
+        grantRoot();
+        assertTrue(allowed.getAsBoolean());
+        changePassword();
+        assertFalse(allowed.getAsBoolean());
+    }
+
+    /// Each turn of delay makes the call arrive at another stage of the withdrawal.
+    @Test
+    void aSnapshotIsNotTakenAfterAWithdrawalThatOvertookItsCall() throws Exception {
+        start(Proof.CERTIFICATE);
+        int refusedLate = 0;
+        for (int turns = 0; turns < 20; turns++) {
+            grantRoot();
+            users.start("etcdserverpb.Auth/UserRevokeRole", AuthUserRevokeRoleRequest.newBuilder()
+                    .setName("ann").setRole("root").build(), rootCall());
+            for (int turn = 0; turn < turns; turn++) {
+                world.turn();
+            }
+            ServedCall call = callOfAnn(Proof.CERTIFICATE);
+            call.attempt(() -> world.services().find(MaintenanceService.class).orElseThrow()
+                    .snapshot(call, SnapshotRequest.getDefaultInstance(), call.stream()));
+            boolean admitted = !call.ended();
+            if (users.end(call).equals(ErrorCode.PERMISSION_DENIED.text()) && admitted) {
+                refusedLate++;
+            }
+            runUntilIdle();
+        }
+        assertTrue(refusedLate > 0);
+    }
+
     /// Starts a member, and returns a call of ann that has not begun.
     private ServedCall start(Proof proof) throws Exception {
         String tokens = proof != Proof.SIGNED_TOKEN ? "simple" : "jwt,sign-method=HS256,priv-key="
@@ -214,6 +355,10 @@ class QueueAccessTest {
         asRoot("Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setID(3).setTTL(1_000_000));
         put("k/1");
         put("k/2");
+        return callOfAnn(proof);
+    }
+
+    private ServedCall callOfAnn(Proof proof) throws Exception {
         return switch (proof) {
             case SIMPLE_TOKEN, SIGNED_TOKEN -> new ServedCall(world, users.logIn("ann"));
             case ISSUER_TOKEN -> new ServedCall(world, "issued");
@@ -257,6 +402,31 @@ class QueueAccessTest {
         asRoot("Auth/UserDelete", AuthUserDeleteRequest.newBuilder().setName(name));
     }
 
+    private RequestSink<WatchRequest> open(ServedCall call) {
+        return world.services().find(WatchService.class).orElseThrow().watch(call, new Responses());
+    }
+
+    private void watch(RequestSink<WatchRequest> stream, String key) {
+        stream.next(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(text(key))).build());
+        runUntilIdle();
+    }
+
+    private void changePassword() throws Exception {
+        asRoot("Auth/UserChangePassword",
+                AuthUserChangePasswordRequest.newBuilder().setName("ann").setPassword("new"));
+    }
+
+    private void grantRoot() throws Exception {
+        asRoot("Auth/UserGrantRole",
+                AuthUserGrantRoleRequest.newBuilder().setUser("ann").setRole("root"));
+    }
+
+    private void revokeRoot() throws Exception {
+        asRoot("Auth/UserRevokeRole",
+                AuthUserRevokeRoleRequest.newBuilder().setName("ann").setRole("root"));
+    }
+
     private void asRoot(String method, MessageLite.Builder request) throws Exception {
         assertEquals("", users.call("etcdserverpb." + method, request.build(), rootCall()));
         runUntilIdle();
@@ -274,6 +444,38 @@ class QueueAccessTest {
     private void runUntilIdle() {
         for (int turn = 0; turn < TURNS; turn++) {
             world.turn();
+        }
+    }
+
+    private final class Responses implements ReplyStream<WatchResponse> {
+
+        @Override
+        public boolean ready() {
+            return true;
+        }
+
+        @Override
+        public void onReady(Runnable action) {
+            // ignored: this stream is always ready
+        }
+
+        @Override
+        public void next(WatchResponse response) {
+            response.getEventsList()
+                    .forEach(event -> seen.add(event.getKv().getKey().toStringUtf8()));
+            if (response.getCanceled()) {
+                seen.add(response.getCancelReason());
+            }
+        }
+
+        @Override
+        public void complete() {
+            seen.add("OK");
+        }
+
+        @Override
+        public void fail(KvException refusal) {
+            seen.add(refusal.status().name());
         }
     }
 }
