@@ -2,6 +2,7 @@ package kv.shell.command.access;
 
 import java.util.Optional;
 import kv.client.access.AccessWarnings;
+import kv.shell.line.TypedBytes;
 
 /// Reads the new password of a user.
 ///
@@ -14,12 +15,13 @@ record NewPassword(Invocation kvsh) {
     ///     otherwise reads a line without a prompt
     String read(String user, boolean twice) {
         if (!twice) {
-            String[] words = kvsh.secret("").orElse("").strip().split("\\s", 2);
-            if (words.length > 1) {
-                kvsh.err().println("Warning: with --interactive=false, the password ends at its"
-                        + " first blank.");
+            String line = kvsh.secret("").orElse("");
+            // etcdctl takes the first word. The whole line would give a script another password.
+            if (line.chars().anyMatch(Character::isWhitespace)) {
+                throw Invocation.badArguments("with --interactive=false, a password cannot contain"
+                        + " a blank. Next: leave out that flag, and give the password twice.");
             }
-            return words[0];
+            return line;
         }
         Optional<String> first = kvsh.secret("Password of " + user + ": ")
                 .filter(password -> !password.isEmpty());
@@ -32,5 +34,13 @@ record NewPassword(Invocation kvsh) {
         }
         AccessWarnings.ofPassword(first.get()).ifPresent(kvsh.err()::println);
         return first.get();
+    }
+
+    /// Returns a password that a request can carry. It would have `?` for bytes that are not UTF-8.
+    static String requireText(String password) {
+        if (TypedBytes.isBinary(password) || TypedBytes.isDamaged(password)) {
+            throw Invocation.badArguments("the password is not in UTF-8");
+        }
+        return password;
     }
 }

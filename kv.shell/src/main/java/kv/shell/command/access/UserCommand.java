@@ -70,6 +70,7 @@ public final class UserCommand {
         } else if (!withoutPassword) {
             user.setPassword(passwords.read(name, interactive));
         }
+        NewPassword.requireText(user.getPassword());
         AuthUserAddResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.userAdd(call, user.build(), reply));
         kvsh.format().acknowledged(
@@ -132,7 +133,8 @@ public final class UserCommand {
                             + " (default: ${DEFAULT-VALUE})") boolean interactive) {
         String name = only(arguments, 1, "user passwd" + NEEDS_NAME).getFirst();
         AuthUserChangePasswordRequest request = AuthUserChangePasswordRequest.newBuilder()
-                .setName(name).setPassword(passwords.read(name, interactive)).build();
+                .setName(name)
+                .setPassword(NewPassword.requireText(passwords.read(name, interactive))).build();
         AuthUserChangePasswordResponse answer = kvsh.connection().call(AuthService.class,
                 (service, call, reply) -> service.userChangePassword(call, request, reply));
         kvsh.format().acknowledged("Password updated", answer.getHeader(), answer);

@@ -142,6 +142,23 @@ class AccessCommandsTest {
         assertEquals("User ann created\nError: given passwords are different\n", printed());
     }
 
+    @ParameterizedTest
+    @CsvSource({"a long phrase, blank", "'word ', blank", "'\tword', blank", "p\udce4ss, UTF-8"})
+    void refuseAPasswordThatTheyWouldChange(String password, String cause) {
+        typed.addAll(List.of(password, password));
+        assertEquals(128, run("user add ann --interactive=false"));
+        assertEquals(128, run("user passwd ann --interactive=false"));
+        assertEquals(List.of(), requests);
+        assertEquals(2, printed().lines().filter(line -> line.contains(cause)).count());
+    }
+
+    @Test
+    void keepTheBlanksOfAPasswordThatIsTypedTwice() {
+        typed.addAll(List.of(" a b ", " a b "));
+        assertEquals(0, run("user add ann"));
+        assertEquals(" a b ", ((AuthUserAddRequest) requests.getFirst()).getPassword());
+    }
+
     @Test
     void callAsTheUserWhoHasLoggedIn() {
         typed.add("pw");
