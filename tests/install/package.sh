@@ -9,11 +9,13 @@ expect active systemctl is-active kvd
 expect OK kvsh put greeting hello
 
 say "upgrade"
+inside chmod 644 /etc/default/kvd # as earlier packages have left it
 before=$(inside systemctl show --property=MainPID --value kvd)
 inside dpkg --install /root/new.deb
 expect active systemctl is-active kvd
 expect hello kvsh get greeting
 [ "$before" != "$(inside systemctl show --property=MainPID --value kvd)" ] || fail "no restart"
+expect "" find /etc/default/kvd -perm /o+r
 
 say "the hardening that distributions give etcd, and an address that comes late"
 mkdir "$root/etc/systemd/system/kvd.service.d"

@@ -101,6 +101,7 @@ sed -e "s/@version@/$debian/" -e "s/@architecture@/$architecture/" \
 (cd "$root" && find etc usr -type f -exec md5sum {} + | LC_ALL=C sort -k 2) >"$root/DEBIAN/md5sums"
 
 chmod -R u=rwX,go=rX "$root"
+chmod 600 "$root/etc/default/kvd" # it takes the secrets of S3, and only systemd reads it
 chmod 755 "$root"/DEBIAN/p* "$home/move/kvd-move-from-etcd"
 find "$root" -exec touch --no-dereference --date="@$epoch" {} +
 SOURCE_DATE_EPOCH=$epoch dpkg-deb --root-owner-group -Zgzip -z1 --build "$root" \

@@ -144,7 +144,7 @@ set_previous_store_aside() {
     kvd_process_settings >"$work/kvd.env"
     if ! cmp -s "$work/kvd.env" /etc/default/kvd; then
         echo "Turning the previous settings in /etc/default/kvd into comments."
-        replace_file /etc/default/kvd <"$work/kvd.env"
+        (umask 077 && replace_file /etc/default/kvd <"$work/kvd.env")
     fi
     sync --file-system /etc /var/lib
     touch "$record/previous-store-set-aside"

@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import kv.harness.CommandResult;
@@ -80,7 +81,8 @@ class PackagesIT {
         }
         List<String> unit = Files.readAllLines(root.resolve("usr/lib/systemd/system/kvd.service"));
         assertTrue(unit.contains("ExecStart=/usr/bin/kvd $DAEMON_ARGS"), unit.toString());
-        assertTrue(Files.exists(root.resolve("etc/default/kvd")));
+        assertEquals("rw-------", PosixFilePermissions.toString(
+                Files.getPosixFilePermissions(root.resolve("etc/default/kvd"))));
         assertTrue(run(root.resolve("usr/sbin/kvd-move-from-etcd"), "--help").contains("--back"));
     }
 
