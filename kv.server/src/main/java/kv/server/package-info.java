@@ -8,6 +8,7 @@
 /// | how a member adds itself to a running cluster | `join` |
 /// | addresses, TLS and limits of the ports | `port` |
 /// | reports of the CAs and revocations in use | `trust` |
+/// | whom the console sends logins | `console` |
 /// | health, version and other HTTP paths; the HTTP proxy | `http` |
 /// | latencies and traces of requests | `telemetry` |
 /// | how plugins are found | `plugin` |

@@ -18,12 +18,8 @@ public record Session(String id, String user, Login login) {
     ///
     /// Without a token, a cluster would take the user from the console's own certificate. It does
     /// not do that for calls that are marked as coming through a gateway.
-    ///
-    /// @param open whether the call shows only what everybody on this machine may see
-    public Map<String, String> credentials(boolean open) {
-        if (!token().isEmpty()) {
-            return Map.of("token", token());
-        }
-        return open ? Map.of() : Map.of("grpcgateway-accept", "application/json");
+    public Map<String, String> credentials() {
+        return token().isEmpty()
+                ? Map.of("grpcgateway-accept", "application/json") : Map.of("token", token());
     }
 }

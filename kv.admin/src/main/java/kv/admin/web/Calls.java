@@ -52,7 +52,7 @@ final class Calls {
     /// Runs a call with the rights of the user.
     Object run(Call call, Context context, Values values) {
         Session session = users.admit(context, call.signature().open());
-        Visit visit = visit(call, context, session, values);
+        Visit visit = visit(context, session, values);
         var browser = new BrowserPresence(context);
         browser.require();
         if (!call.signature().logged()) {
@@ -86,20 +86,20 @@ final class Calls {
         }
     }
 
-    private Visit visit(Call call, Context context, Session session, Values values) {
+    private Visit visit(Context context, Session session, Values values) {
         var credentials = new BrowserCredentials(
-                users, session, call.signature().open(), context.ip().replaceAll("[^!-~]", "?"));
+                users, session, context.ip().replaceAll("[^!-~]", "?"));
         return new Visit(values, options.session(), credentials, session.user());
     }
 
     /// Reads the session's token for each call, because a live page outlasts a renewal.
-    private record BrowserCredentials(Users users, Session session, boolean open, String address)
+    private record BrowserCredentials(Users users, Session session, String address)
             implements Credentials {
 
         /// The member sees the console's address, so its audit is told the browser's.
         @Override
         public Map<String, String> metadata() {
-            Map<String, String> caller = new HashMap<>(session.credentials(open));
+            Map<String, String> caller = new HashMap<>(session.credentials());
             caller.put("x-forwarded-for", address);
             return Map.copyOf(caller);
         }
@@ -138,7 +138,7 @@ final class Calls {
                 call.signature().parameters(), values.object("request").toString());
         Session session = users.remember(context);
         Confirmation asked = call.confirmation().orElseThrow()
-                .apply(visit(call, context, session, request));
+                .apply(visit(context, session, request));
         return new Question(tokens.issue(session, request(call, request), asked.typed()),
                 asked.question(), asked.typed(), asked.sample());
     }

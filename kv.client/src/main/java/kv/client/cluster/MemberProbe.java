@@ -14,6 +14,7 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.ClusterService;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
+import kv.api.spi.client.ClientSession;
 import kv.client.call.Caller;
 
 /// What the server at one address has answered. That may be another member than the one that
@@ -73,7 +74,7 @@ record MemberProbe(Optional<StatusResponse> status, Optional<MemberListResponse>
 
     /// Whether an error is about the caller's rights or limits, and not about the cluster.
     static boolean refusesCaller(String error) {
-        return CALLER_REFUSED.matcher(error).find();
+        return CALLER_REFUSED.matcher(error).find() || error.equals(ClientSession.UNVERIFIED);
     }
 
     boolean isFrom(long memberId) {

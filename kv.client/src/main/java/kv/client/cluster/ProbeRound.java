@@ -33,11 +33,19 @@ record ProbeRound(Map<String, MemberProbe> probes) {
             Supplier<Caller> server = () -> new Caller(address.equals(ANY_ENDPOINT)
                     ? session.services() : session.servicesOf(address), call);
             asked.computeIfAbsent(address, absent -> CompletableFuture.supplyAsync(
-                    () -> MemberProbe.read(server), WaitingThreads::start));
+                    () -> probe(session, address, server), WaitingThreads::start));
         }
         Map<String, MemberProbe> probes = new LinkedHashMap<>();
         asked.forEach((address, probe) -> probes.put(address, probe.join()));
         return new ProbeRound(probes);
+    }
+
+    private static MemberProbe probe(
+            ClientSession session, String address, Supplier<Caller> server) {
+        MemberProbe probe = MemberProbe.read(server);
+        return probe.failure()
+                .filter(failure -> ClientSession.UNVERIFIED.equals(failure.getMessage()))
+                .flatMap(withheld -> new PublicStatus(session, address).probe()).orElse(probe);
     }
 
     /// The first address at which a member itself has responded.

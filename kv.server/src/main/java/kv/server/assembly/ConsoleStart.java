@@ -2,7 +2,6 @@ package kv.server.assembly;
 
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,12 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
-import kv.api.service.ClientCall;
-import kv.api.service.Services;
-import kv.api.spi.client.ClientOptions;
-import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
-import kv.api.spi.client.ClientTls;
 import kv.api.spi.console.ConsoleOptions;
 import kv.api.spi.console.ConsoleProvider;
 import kv.api.spi.console.OwnMember;
@@ -25,13 +19,12 @@ import kv.member.config.ServerConfig;
 import kv.member.log.Log;
 import kv.member.log.Logging;
 import kv.member.log.RecentRecords;
+import kv.server.console.ConsoleSession;
 import kv.server.plugin.Plugin;
 import kv.server.plugin.PluginCatalog;
 import kv.server.plugin.PluginSelection;
 import kv.server.port.TlsPorts;
 import kv.server.trust.PortTrust;
-import kv.transport.tls.TlsSettings;
-import kv.transport.tls.file.TlsFile;
 
 /// Starts the browser console if an address for it is configured. Otherwise none of its classes is
 /// loaded.
@@ -73,46 +66,6 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
         }
     }
 
-    /// One session for the member's own port, and one for advertised URLs.
-    private record Sessions(ClientSession own, ClientSession members) implements ClientSession {
-
-        @Override
-        public Services services() {
-            return own.services();
-        }
-
-        @Override
-        public Services servicesOf(String endpoint) {
-            return members.servicesOf(endpoint);
-        }
-
-        @Override
-        public boolean takesLogin(String url) {
-            return members.takesLogin(url);
-        }
-
-        @Override
-        public String page(String endpoint, String path) {
-            return members.page(endpoint, path);
-        }
-
-        @Override
-        public String post(String endpoint, String path, String json, ClientCall call) {
-            return members.post(endpoint, path, json, call);
-        }
-
-        @Override
-        public boolean awaitConnected() {
-            return own.awaitConnected();
-        }
-
-        @Override
-        public void close() {
-            own.close();
-            members.close();
-        }
-    }
-
     /// Opens a console on every configured address.
     ///
     /// @param clientUrl the member's client port
@@ -125,8 +78,8 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
             return bound;
         }
         Plugin<ConsoleProvider> console = first(plugins.consoles(), "console");
-        ClientSession session =
-                assembly.add(Part.CONSOLE, connect(plugins.client(), config, clientUrl));
+        ClientSession session = assembly.add(
+                Part.CONSOLE, new ConsoleSession(plugins.client(), config, clientUrl));
         Optional<Supplier<SSLEngine>> tls =
                 config.listen().admin().stream().anyMatch(TlsPorts::secure)
                         ? Optional.of(TlsPorts.console(
@@ -156,25 +109,6 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
     private static boolean showsKeys(ServerConfig config, URI clientUrl, URI url) {
         return !TlsPorts.secure(clientUrl) || !config.security().client().asksCallers()
                 || TlsPorts.secure(url) && config.security().console().asksCallers();
-    }
-
-    /// The certificate of the member's own port is not checked, because the connection does not
-    /// leave this process. Other members get the tokens of users too, so theirs are checked if
-    /// there is an authority, and they need TLS if this member advertises it.
-    private static ClientSession connect(ClientProvider client, ServerConfig config, URI url) {
-        TlsSettings caller = config.security().client().caller();
-        Optional<Path> certificate = caller.certificate().map(TlsFile::path);
-        Optional<Path> key = caller.key().map(TlsFile::path);
-        Optional<Path> authorities = caller.authorities().map(TlsFile::path);
-        ClientSession own = client.connect(ClientOptions.to(List.of(url.toString()))
-                .with(new ClientTls(certificate, key, Optional.empty(), true)));
-        URI chosen = TlsPorts.secure(url) ? url : config.cluster().advertiseClient().stream()
-                .filter(advertised -> "https".equals(advertised.getScheme()))
-                .findFirst().orElse(url);
-        var tls = new ClientTls(certificate, key, authorities, authorities.isEmpty());
-        return authorities.isEmpty() && chosen.equals(url) ? own
-                : new Sessions(own,
-                        client.connect(ClientOptions.to(List.of(chosen.toString())).with(tls)));
     }
 
     private static <P> Plugin<P> first(List<Plugin<P>> plugins, String kind) {

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import kv.transport.tls.chain.CertificateRefusal;
 
 /// Readable reasons for failed TLS handshakes.
 public final class TlsFailures {
@@ -61,6 +62,11 @@ public final class TlsFailures {
     /// Whether this side has refused the certificate of the other.
     public static boolean refusedCertificate(Throwable failure) {
         return causes(failure).anyMatch(CertificateException.class::isInstance);
+    }
+
+    /// Like [#refusedCertificate(Throwable)], for a message that quotes a [#reason].
+    public static boolean refusedCertificate(String message) {
+        return message.contains(": " + CertificateRefusal.BEGINNING);
     }
 
     /// Whether a handshake has failed because of what one side has sent, not because of the

@@ -10,6 +10,10 @@ import kv.api.service.Services;
 /// Connections to a cluster's members. Thread-safe.
 public interface ClientSession extends AutoCloseable {
 
+    /// The error of a call whose login must not go to a server with an unverified certificate.
+    String UNVERIFIED = "its certificate is not verified, so it gets no login; use its own"
+            + " console, or see docs/reference/console.md#other-members";
+
     /// All of etcd's services. Each call goes to any endpoint that responds.
     Services services();
 

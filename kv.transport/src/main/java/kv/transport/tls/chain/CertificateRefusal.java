@@ -9,13 +9,16 @@ import java.util.List;
 /// the fault is there, and the faulty field.
 public final class CertificateRefusal extends CertificateException {
 
+    /// The first words of every message.
+    public static final String BEGINNING = "the certificate of ";
+
     private static final long serialVersionUID = 1L;
 
     /// @param certificate the peer's own certificate
     /// @param fault what is wrong with it
     public CertificateRefusal(X509Certificate certificate, String fault) {
         // The peer chooses the names, and the message may be printed on a terminal.
-        super(("the certificate of " + name(certificate) + ": " + fault).replaceAll("\\p{Cc}", "?"),
+        super((BEGINNING + name(certificate) + ": " + fault).replaceAll("\\p{Cc}", "?"),
                 // With this cause, Java's client sends the alert that Go's does: bad certificate.
                 new CertPathValidatorException(null, null, null, -1,
                         CertPathValidatorException.BasicReason.INVALID_SIGNATURE));

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -109,6 +110,20 @@ class ConsoleGuardsIT {
         assertStatus(200, ofAlice);
         assertFalse(ofAlice.body().contains("other"), ofAlice.body());
         assertContains("other", root.get(call).body());
+    }
+
+    @Test
+    void theOverviewOnLoopbackLendsNobodyTheMembersCertificate(@TempDir Path folder)
+            throws IOException {
+        var own = PemCertificate.selfSigned(folder.resolve("member.pem"), "/CN=root");
+        try (var local = ProcessMember.kvd(folder.resolve("data")).withTls(own).start(
+                "--listen-admin-urls=http://127.0.0.1:0", "--client-cert-auth", "--bcrypt-cost=4",
+                "--trusted-ca-file", own.file(), "--root-password-file",
+                Files.writeString(folder.resolve("password"), "secret"))) {
+            var visitor = new ConsoleClient(http, local.consoleUrl(), "");
+            assertStatus(401, visitor.get("status"));
+            assertStatus(401, visitor.get("status/hour"));
+        }
     }
 
     @Test
