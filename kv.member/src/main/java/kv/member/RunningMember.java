@@ -97,6 +97,9 @@ public interface RunningMember extends AutoCloseable {
     /// of learners too, and a difference would raise `CORRUPT` or refuse a voter's start.
     boolean withholdsHash();
 
+    /// Whether authentication is enabled, as far as this member has applied the log.
+    boolean isAuthEnabled();
+
     /// Whether a downgrade of the cluster is in progress.
     boolean downgrading();
 

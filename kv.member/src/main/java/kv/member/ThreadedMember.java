@@ -313,6 +313,11 @@ public final class ThreadedMember implements RunningMember {
     }
 
     @Override
+    public boolean isAuthEnabled() {
+        return services.context().view().get().users().enabled();
+    }
+
+    @Override
     public boolean downgrading() {
         return state.cluster().downgrade().enabled();
     }

@@ -102,8 +102,8 @@ class FlagEffectsTest {
         assertHas(" 421 ", server.ask("/version", "", "Host: other.test"));
         assertHas(": http://page.test:1",
                 server.ask("/version", "", "Host: one.test", "Origin: http://page.test:1"));
-        assertFalse(server.ask("/version", "", "Host: one.test", "Origin: http://other.test:1")
-                .contains("other.test"));
+        assertHas(" 403 ",
+                server.ask("/version", "", "Host: one.test", "Origin: http://other.test:1"));
     }
 
     @Test

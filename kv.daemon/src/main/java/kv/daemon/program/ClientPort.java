@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.URI;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import kv.api.service.Services;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.http.Port;
@@ -40,8 +42,13 @@ record ClientPort(ProgramPlugins plugins, HostedProgram host, MetricRegistry reg
         ClientMemory memory = MemberMemory.ofProcess().clientMemory();
         plugins.catalog().facilities().offer(registry);
         plugins.catalog().facilities().offer(services, services, memory);
+        ProgramPort.WebAccess web = port.web();
+        var access = new AccessControl(true, Set.copyOf(web.origins()), Set.copyOf(web.hosts()),
+                () -> Stream.concat(
+                        Stream.of(port.url().toString()), web.advertisedUrls().stream()),
+                () -> false);
         listener.serve(assembler.clientProtocols(port.limits(), () -> new HttpProtocol(
-                HttpConfig.standard(AccessControl.none()), pages, registry, memory)));
+                HttpConfig.standard(access), pages, registry, memory)));
         host.add(listener::stopAccepting); // again, because the host closes the last part first
         return listener.url();
     }

@@ -13,8 +13,9 @@ import java.util.Set;
 /// @param metrics addresses for `/metrics` and health checks only; may be empty
 /// @param admin addresses for the browser console; may be empty
 /// @param console settings of the browser console
-/// @param corsOrigins web origins that may use the client port; `*` for all
-/// @param hostWhitelist accepted `Host` headers of HTTP requests without TLS; `*` for all
+/// @param corsOrigins origins of the web pages that may send requests; `*` for all
+/// @param hostWhitelist accepted `Host` headers of HTTP requests without TLS, besides addresses and
+///     the member's own names; `*` for all
 /// @param gateway whether the client port serves the JSON gateway under `/v3`
 /// @param v2 whether the client port serves the v2 API under `/v2`
 public record ListenConfig(

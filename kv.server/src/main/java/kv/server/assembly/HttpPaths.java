@@ -1,9 +1,11 @@
 package kv.server.assembly;
 
+import java.net.URI;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import kv.api.service.MaintenanceService;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.http.Port;
@@ -70,14 +72,14 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
         member.services(CallOrigin.PROCESS).find(MaintenanceService.class)
                 .ifPresent(hashes -> handlers.add(
                         new HashKvHandler(clusterId, hashes, member::withholdsHash)));
-        return new HttpProtocol(
-                peerConfig(), plugins.with(handlers, Port.PEER), metrics.registry());
+        return new HttpProtocol(peerConfig(access().forOtherPort()),
+                plugins.with(handlers, Port.PEER), metrics.registry());
     }
 
     /// Returns the HTTP settings of the peer port. At shutdown this port does not wait for its
     /// responses, because the member has already stopped and sends none.
-    static HttpConfig peerConfig() {
-        HttpConfig standard = uncounted();
+    static HttpConfig peerConfig(AccessControl access) {
+        HttpConfig standard = uncounted(access);
         return standard.withMaxBodyBytes(MAX_PEER_BYTES)
                 .withTimeouts(standard.idleMs(), standard.requestMs(), 0);
     }
@@ -91,12 +93,12 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
     HttpProtocol metricsOnly() {
         List<HttpHandler> handlers = besideMetrics();
         metrics.handler().ifPresent(handlers::add);
-        return new HttpProtocol(uncounted(), handlers, metrics.registry(),
+        return new HttpProtocol(uncounted(access().forOtherPort()), handlers, metrics.registry(),
                 ClientMemory.of(METRICS_PORT_BYTES));
     }
 
-    private static HttpConfig uncounted() {
-        HttpConfig standard = HttpConfig.standard(AccessControl.none());
+    private static HttpConfig uncounted(AccessControl access) {
+        HttpConfig standard = HttpConfig.standard(access);
         return new HttpConfig(MAX_UNCOUNTED_BYTES, MAX_UNCOUNTED_BYTES, standard.idleMs(),
                 standard.requestMs(), standard.drainMs(), standard.access());
     }
@@ -114,13 +116,28 @@ record HttpPaths(ServerConfig config, PluginHandlers plugins,
                     config.member().dataDirectory().resolve(DataDirectoryKind.TEMPORARY)));
             handlers.add(new LogLevelHandler());
         }
-        var access = new AccessControl(
-                true, config.listen().corsOrigins(), config.listen().hostWhitelist());
-        HttpConfig standard = HttpConfig.standard(access).withMaxBodyBytes(inBase64(
+        HttpConfig standard = HttpConfig.standard(access()).withMaxBodyBytes(inBase64(
                 config.limits().maxRequestBytes() + ProtocolLimits.GRPC_OVERHEAD_BYTES));
         return new HttpProtocol(standard.withTimeouts(
                 standard.idleMs(), standard.requestMs(), config.timing().requestTimeoutMs()),
                 plugins.with(handlers, Port.CLIENT), metrics.registry(), memory);
+    }
+
+    /// The access control of the client port. It knows the names in the list of members too,
+    /// because `member update` changes no flag.
+    AccessControl access() {
+        return new AccessControl(true, config.listen().corsOrigins(),
+                config.listen().hostWhitelist(),
+                () -> Stream.concat(ownUrls(config), member.members().stream().flatMap(row ->
+                        Stream.concat(row.peerUrls().stream(), row.clientUrls().stream()))),
+                member::isAuthEnabled);
+    }
+
+    /// The URLs that a server advertises, or on which it listens.
+    static Stream<String> ownUrls(ServerConfig config) {
+        return Stream.of(config.cluster().advertiseClient(), config.cluster().advertisePeer(),
+                        config.listen().client(), config.listen().metrics())
+                .flatMap(List::stream).map(URI::toString);
     }
 
     /// The size of a request in JSON, where byte strings are encoded in base64.

@@ -2,6 +2,7 @@ package kv.server.assembly;
 
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import kv.api.spi.http.HttpHandler;
@@ -10,8 +11,11 @@ import kv.api.spi.metrics.Metrics;
 import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Logging;
+import kv.net.Url;
+import kv.net.dns.Resolver;
 import kv.server.plugin.PluginCatalog;
 import kv.server.telemetry.BasicMetrics;
+import kv.transport.http.AccessControl;
 
 /// The metrics of this server.
 ///
@@ -46,9 +50,14 @@ record OpenMetrics(Optional<Metrics> plugin, MetricRegistry registry) {
     /// @param also further paths
     /// @return the bound address
     /// @throws RefusedStart if the address cannot be used
-    URI listen(URI url, List<HttpHandler> also) {
+    URI listen(URI url, List<HttpHandler> also, AccessControl access) {
         try {
-            return plugin.orElseThrow().listen(url, also);
+            boolean loopback =
+                    Resolver.SYSTEM.addresses(Url.of(url).host()).getFirst().isLoopbackAddress();
+            return plugin.orElseThrow()
+                    .listen(url, also, handler -> access.guard(handler, loopback));
+        } catch (UnknownHostException e) {
+            throw StartFailure.listening("listen-metrics-urls", url, e);
         } catch (UncheckedIOException e) {
             throw StartFailure.listening("listen-metrics-urls", url, e.getCause());
         }

@@ -6,7 +6,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.http.Port;
 import kv.api.spi.protocol.ConnectionProtocol;
@@ -66,7 +65,8 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
                 new RemoteCluster(network, MEMBERS_TIMEOUT_MS), forwarder, metrics.registry()));
         List<HttpHandler> handlers = new ArrayList<>(proxy.handlers());
         metrics.handler().ifPresent(handlers::add);
-        var access = new AccessControl(true, config.listen().corsOrigins(), Set.of());
+        var access = new AccessControl(true, config.listen().corsOrigins(),
+                config.listen().hostWhitelist(), () -> HttpPaths.ownUrls(config), () -> false);
         List<ConnectionProtocol> http = binding.assembler().httpOnly(Port.CLIENT,
                 new HttpProtocol(HttpConfig.standard(access), handlers, metrics.registry(),
                         MemberMemory.ofProcess().clientMemory()));

@@ -444,7 +444,8 @@ final class ServerAssembler {
         List<URI> taken = new ArrayList<>();
         for (URI url : config.listen().metrics()) {
             URI bound = PortAssembler.leavesToMetricsPlugin(url)
-                    ? metrics.listen(url, paths().besideMetrics()) : serveMetrics(url);
+                    ? metrics.listen(url, paths().besideMetrics(), paths().access().forOtherPort())
+                    : serveMetrics(url);
             taken.add(bound);
             plan.listens("metrics", bound, "http");
             LOG.info("serving metrics", "address", bound);

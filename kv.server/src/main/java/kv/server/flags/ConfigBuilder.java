@@ -156,8 +156,8 @@ final class ConfigBuilder {
                 values.urls("listen-metrics-urls"),
                 values.urls("listen-admin-urls"),
                 console(),
-                new LinkedHashSet<>(values.words("cors")),
-                hosts(),
+                names("cors"),
+                names("host-whitelist"),
                 values.flag("enable-grpc-gateway"),
                 values.flag("enable-v2"));
     }
@@ -170,10 +170,10 @@ final class ConfigBuilder {
                         .filter(pattern -> !pattern.isEmpty()).toList());
     }
 
-    private Set<String> hosts() {
-        Set<String> hosts = new LinkedHashSet<>(values.words("host-whitelist"));
-        hosts.remove("");
-        return hosts;
+    private Set<String> names(String flag) {
+        Set<String> names = new LinkedHashSet<>(values.words(flag));
+        names.remove("");
+        return names;
     }
 
     private ClusterConfig cluster(List<URI> advertisePeer) {

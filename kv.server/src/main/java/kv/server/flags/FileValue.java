@@ -25,7 +25,7 @@ record FileValue(Flag flag, String key, Node node) {
 
     /// Flags for which an empty text in the file stands for the default.
     private static final Set<String> EMPTY_IS_DEFAULT =
-            Set.of("cors", "host-whitelist", "initial-cluster-state", "feature-gates");
+            Set.of("initial-cluster-state", "feature-gates");
 
     /// Whether a valid value is a duration so short that its writer probably meant another unit.
     boolean lacksUnit() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import kv.transport.http.AccessControl;
 import org.junit.jupiter.api.Test;
 
 class AssemblyTest {
@@ -55,7 +56,7 @@ class AssemblyTest {
         startAll();
         assembly.close();
         assertTrue(place(Part.MEMBER) < place(Part.PEER_PROTOCOLS));
-        assertEquals(0, HttpPaths.peerConfig().drainMs());
+        assertEquals(0, HttpPaths.peerConfig(AccessControl.none()).drainMs());
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// socket.
 class HealthGoldenTest {
 
+    private static final AccessControl ETCD_DEFAULT =
+            new AccessControl(true, Set.of("*"), Set.of(), Stream::empty, () -> false);
     private static final Path ROWS = Path.of(
             System.getProperty("kvd.root", ".."), "tests/golden/ops/http-health.jsonl");
     private static final Gson GSON = new Gson();
@@ -125,7 +128,7 @@ class HealthGoldenTest {
                 new TcpTransport(), ConnectionLimits.standard());
         try (Listener listener = Listener.bind(config, loops, none);
                 var http = new HttpProtocol(HttpConfig.standard(
-                        client ? AccessControl.open() : AccessControl.none()), handlers, none)) {
+                        client ? ETCD_DEFAULT : AccessControl.none()), handlers, none)) {
             listener.serve(List.of(http));
             return ask(listener.url(), line);
         }

@@ -98,6 +98,11 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
+    public boolean isAuthEnabled() {
+        return false;
+    }
+
+    @Override
     public boolean downgrading() {
         return false;
     }

@@ -87,6 +87,8 @@ public final class HttpForwarder {
                 request.headers().add(name, values);
             }
         });
+        // The proxy has admitted the page, so the server need not know its origin.
+        request.headers().remove(HttpHeaderNames.ORIGIN).remove("Sec-Fetch-Site");
         headers.forEach(request.headers()::set);
         request.headers().set(HttpHeaderNames.HOST, Dialer.hostHeader(url));
         if (exchange.body().length > 0 || !RETRYABLE_METHODS.contains(exchange.method())) {

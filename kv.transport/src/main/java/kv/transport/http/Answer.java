@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import kv.api.spi.http.HttpExchange;
 
 /// A response that the HTTP layer sends itself, without a path handler, such as an error. Texts and
 /// headers are those of etcd and Go's `net/http`, because clients and scripts compare them.
@@ -33,9 +34,10 @@ record Answer(HttpResponseStatus status, Map<String, String> headers, byte[] bod
         return error(HttpResponseStatus.MISDIRECTED_REQUEST, UNKNOWN_HOST.formatted(host));
     }
 
-    static Answer foreignOrigin() {
-        return error(HttpResponseStatus.FORBIDDEN,
-                "Pages of this origin may not open a WebSocket. Add the origin to --cors.");
+    /// @param flagValue the value of `--cors` that would admit the page
+    static Answer foreignOrigin(String flagValue) {
+        return error(HttpResponseStatus.FORBIDDEN, "kvd: this web page may not use this port."
+                + " To allow it, start the server with --cors='" + flagValue + "'.");
     }
 
     static Answer busy() {
@@ -57,6 +59,10 @@ record Answer(HttpResponseStatus status, Map<String, String> headers, byte[] bod
         String page = "<a href=\"" + escaped(location) + "\">Temporary Redirect</a>.\n\n";
         return new Answer(HttpResponseStatus.TEMPORARY_REDIRECT, headers,
                 withBody ? bytes(page) : new byte[0]);
+    }
+
+    void sendTo(HttpExchange exchange) {
+        exchange.respond(status.code(), headers, body);
     }
 
     private static Answer error(HttpResponseStatus status, String text) {

@@ -185,7 +185,7 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
                 && !LineEndNormalizer.wasNormalized(ctx.channel())
                 && !"close".equals(fields.get("Connection"));
         HttpHeaders out = response.headers();
-        connection.site().accessHeaders(head.headers()).forEach(out::set);
+        connection.site().accessHeaders(head).forEach(out::set);
         fields.forEach(out::set);
         out.set(HttpHeaderNames.DATE, DateFormatter.format(new Date()));
         HttpUtil.setKeepAlive(response, keep);

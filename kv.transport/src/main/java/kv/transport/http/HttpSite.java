@@ -1,15 +1,17 @@
 package kv.transport.http;
 
 import io.netty.channel.Channel;
-import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.memory.MemoryBudget;
+import kv.transport.http.AccessControl.Listening;
 import kv.transport.tls.TlsConnections;
 
 /// Serves the HTTP requests of one port, for all versions of HTTP: applies access control,
@@ -29,29 +31,34 @@ public final class HttpSite {
 
     private final HttpConfig config;
     private final AccessControl access;
+    private final Listening listening;
     private final Routes routes;
     private final HttpCounts counts;
     private final MemoryBudget responses;
 
     HttpSite(HttpConfig config, List<HttpHandler> handlers, HttpCounts counts,
             MemoryBudget responses) {
-        this(config, config.access(), new Routes(handlers), counts, responses);
+        this(config, Listening.PLAIN_OTHER, new Routes(handlers), counts, responses);
     }
 
-    private HttpSite(HttpConfig config, AccessControl access, Routes routes, HttpCounts counts,
+    private HttpSite(HttpConfig config, Listening listening, Routes routes, HttpCounts counts,
             MemoryBudget responses) {
         this.responses = responses;
         this.config = config;
-        this.access = access;
+        this.access = config.access();
+        this.listening = listening;
         this.routes = routes;
         this.counts = counts;
     }
 
-    /// Returns the site with the access control for this connection. Over TLS any host name is
-    /// allowed, because DNS rebinding does not work there.
+    /// Returns the site with the access control for this connection's listener.
     public HttpSite on(Channel channel) {
-        return TlsConnections.secure(channel)
-                ? new HttpSite(config, access.overTls(), routes, counts, responses) : this;
+        boolean loopback = channel.parent() != null
+                && channel.parent().localAddress() instanceof InetSocketAddress listener
+                && listener.getAddress().isLoopbackAddress();
+        Listening plain = loopback ? Listening.PLAIN_LOOPBACK : Listening.PLAIN_OTHER;
+        return new HttpSite(config, TlsConnections.secure(channel) ? Listening.TLS : plain,
+                routes, counts, responses);
     }
 
     /// An exchange that [HttpSite] can serve. This package implements it for HTTP/1.1; plugins
@@ -105,10 +112,11 @@ public final class HttpSite {
         counts.request();
         Target routed = target.at(access.path(target.rawPath()));
         Carried carried = exchange.apply(routed.path(), routed.query());
-        Optional<Answer> intercepted = access.intercept(request)
+        Optional<Answer> intercepted = access
+                .intercept(carried, listening, () -> needsLogin(request))
                 .or(() -> redirect(request, routed));
         if (intercepted.isPresent()) {
-            answer(carried, intercepted.get());
+            intercepted.get().sendTo(carried);
         } else {
             dispatch(carried, routes.find(routed.path()));
         }
@@ -116,10 +124,18 @@ public final class HttpSite {
 
     /// Whether the handler of a POST request takes it before its body is complete.
     public boolean takesOpenBody(String requestTarget) {
+        return askHandler(requestTarget, HttpHandler::takesOpenBody);
+    }
+
+    private boolean needsLogin(HttpRequest request) {
+        return askHandler(request.uri(), HttpHandler::needsLogin);
+    }
+
+    private boolean askHandler(String requestTarget, BiPredicate<HttpHandler, String> question) {
         try {
             Target target = Target.of(requestTarget);
             String path = target.at(access.path(target.rawPath())).path();
-            return routes.find(path).filter(handler -> handler.takesOpenBody(path)).isPresent();
+            return routes.find(path).filter(handler -> question.test(handler, path)).isPresent();
         } catch (IllegalArgumentException malformed) {
             return false;
         }
@@ -133,7 +149,7 @@ public final class HttpSite {
 
     private static void dispatch(Carried exchange, Optional<HttpHandler> handler) {
         if (handler.isEmpty()) {
-            answer(exchange, Answer.notFound());
+            Answer.notFound().sendTo(exchange);
             return;
         }
         try {
@@ -145,12 +161,8 @@ public final class HttpSite {
         }
     }
 
-    private static void answer(HttpExchange exchange, Answer answer) {
-        exchange.respond(answer.status().code(), answer.headers(), answer.body());
-    }
-
-    /// Returns the headers that access control adds to the response, given the request's headers.
-    public Map<String, String> accessHeaders(HttpHeaders request) {
-        return access.corsHeaders(request);
+    /// Returns the headers that access control adds to the response to a request.
+    public Map<String, String> accessHeaders(HttpRequest request) {
+        return access.corsHeaders(request.headers()::get, listening, () -> needsLogin(request));
     }
 }

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.transport.ConnectionLimits;
@@ -443,14 +445,18 @@ class HttpProtocolTest {
                     .with("/n", TestPort.says("ok")).with("/v3", echo()).open();
         }
 
+        private static AccessControl access(Set<String> origins, Set<String> hosts) {
+            return new AccessControl(true, origins, hosts, Stream::empty, () -> false);
+        }
+
         private static String headers(String answer) {
             return answer.lines().filter(line -> line.startsWith("Access-"))
                     .reduce("", (all, line) -> all + line + "\n");
         }
 
         @Test
-        void allowsAllOriginsByDefault() throws IOException {
-            try (TestPort port = port(AccessControl.open())) {
+        void allowsAllOriginsWithAStar() throws IOException {
+            try (TestPort port = port(access(Set.of("*"), Set.of()))) {
                 String allowed = """
                         Access-Control-Allow-Headers: accept, content-type, authorization
                         Access-Control-Allow-Methods: POST, GET, OPTIONS, PUT, DELETE
@@ -467,8 +473,7 @@ class HttpProtocolTest {
 
         @Test
         void allowsOnlyListedOrigins() throws IOException {
-            var access = new AccessControl(
-                    true, java.util.Set.of("http://a:80"), java.util.Set.of());
+            var access = access(Set.of("http://a:80"), Set.of("h"));
             try (TestPort port = port(access)) {
                 String allowed = ask(port,
                         request("GET /n", "Origin: http://a:80", "Connection: close"));
@@ -476,13 +481,13 @@ class HttpProtocolTest {
                 String other = ask(port,
                         request("GET /n", "Origin: http://b", "Connection: close"));
                 assertEquals("", headers(other));
-                assertTrue(other.endsWith("ok"), other);
+                assertTrue(other.startsWith("HTTP/1.1 403 "), other);
             }
         }
 
         @Test
         void rejectsUnlistedHosts() throws IOException {
-            var access = new AccessControl(true, java.util.Set.of(), java.util.Set.of("ok", "::1"));
+            var access = access(Set.of("*"), Set.of("ok"));
             try (TestPort port = port(access)) {
                 String refused = ask(port, lastGet("/n"));
                 assertTrue(refused.startsWith("HTTP/1.1 421 Misdirected Request"), refused);
@@ -497,7 +502,7 @@ class HttpProtocolTest {
 
         @Test
         void routesTheOldGatewayPath() throws IOException {
-            try (TestPort port = port(AccessControl.open())) {
+            try (TestPort port = port(access(Set.of("*"), Set.of()))) {
                 assertTrue(ask(port, lastGet("/v3beta/kv/range"))
                         .endsWith("GET /v3/kv/range {} - "));
             }

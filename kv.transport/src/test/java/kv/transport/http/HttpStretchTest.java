@@ -8,6 +8,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.testing.Stretch;
@@ -21,7 +22,8 @@ class HttpStretchTest {
     private static final int READ_BYTES = 16 * 1024;
     private static final String HOST = " HTTP/1.1\r\nHost: h\r\n";
     private static final HttpConfig CONFIG =
-            HttpConfig.standard(new AccessControl(true, Set.of("http://a"), Set.of("h")));
+            HttpConfig.standard(new AccessControl(
+                    true, Set.of("http://a"), Set.of("h"), Stream::empty, () -> false));
 
     private final HttpProtocol protocol = new HttpProtocol(CONFIG,
             List.of(TestPort.handler("/a/b", HttpStretchTest::answer)), MetricRegistry.none());

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import kv.api.spi.http.WebSocket;
 import kv.transport.RawClient;
 import kv.transport.TestPort;
@@ -27,7 +28,8 @@ class WebSocketTest {
     private static final int CLOSE = 8;
     private static final int PING = 9;
     private static final HttpConfig CONFIG = HttpConfig
-            .standard(new AccessControl(true, Set.of("https://friend"), Set.of()))
+            .standard(new AccessControl(
+                    true, Set.of("https://friend"), Set.of("h"), Stream::empty, () -> false))
             .withMaxBodyBytes(MAX_BYTES);
 
     private static TestPort port(HttpConfig config) throws IOException {

@@ -139,9 +139,12 @@ class GoldenReplayIT {
         return new Run(compared, unexpected, pauseMs, TimeUnit.NANOSECONDS.toMillis(tookNs));
     }
 
-    /// Returns the flags of the recorded server, without the default name.
+    /// Returns the flags of the recorded server, without the default name, and with etcd's default
+    /// for web pages.
     private static List<String> flags(JsonObject head) {
-        return head.getAsJsonArray("flags").asList().stream().map(JsonElement::getAsString)
+        return Stream.concat(Stream.of("--cors=*"),
+                        head.getAsJsonArray("flags").asList().stream()
+                                .map(JsonElement::getAsString))
                 .filter(flag -> !flag.startsWith("--name=")).toList();
     }
 

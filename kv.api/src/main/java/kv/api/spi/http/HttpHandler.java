@@ -16,6 +16,12 @@ public interface HttpHandler {
         return false;
     }
 
+    /// Whether a request for this path needs a token or a password while authentication is enabled.
+    /// Web pages of any origin may then send it, unless `--cors` names origins.
+    default boolean needsLogin(String path) {
+        return false;
+    }
+
     /// Handles one request. Called on the connection's event loop, so it must not block. The
     /// response can be sent later, from any thread, through `exchange`.
     void handle(HttpExchange exchange);

@@ -2,6 +2,7 @@ package kv.api.spi.metrics;
 
 import java.net.URI;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import kv.api.spi.http.HttpHandler;
 
 /// The metrics of one member.
@@ -20,6 +21,12 @@ public interface Metrics extends AutoCloseable {
     /// @return the URL with the actual port
     /// @throws java.io.UncheckedIOException if the address cannot be bound
     URI listen(URI url, List<HttpHandler> also);
+
+    /// Like [#listen(URI, List)], and passes each handler through the server's access control. An
+    /// implementation overrides this method to guard `/metrics` too.
+    default URI listen(URI url, List<HttpHandler> also, UnaryOperator<HttpHandler> guard) {
+        return listen(url, also.stream().map(guard).toList());
+    }
 
     /// Closes the listeners.
     @Override

@@ -11,7 +11,21 @@ import kv.api.spi.protocol.ProtocolLimits;
 /// @param url `http://host:port`, or `https://host:port` for TLS; port 0 takes a free one
 /// @param tls the certificates; ignored for `http`
 /// @param limits limits that the protocols enforce
-public record ProgramPort(URI url, Tls tls, ProtocolLimits limits) {
+/// @param web the web pages and host names that the port admits
+public record ProgramPort(URI url, Tls tls, ProtocolLimits limits, WebAccess web) {
+
+    /// Creates a port that admits no web page.
+    public ProgramPort(URI url, Tls tls, ProtocolLimits limits) {
+        this(url, tls, limits, new WebAccess(List.of(), List.of(), List.of()));
+    }
+
+    /// Which HTTP requests a port admits, by the same rules as a member's client port.
+    ///
+    /// @param origins as in `--cors`
+    /// @param hosts as in `--host-whitelist`
+    /// @param advertisedUrls further URLs under which clients know the port
+    public record WebAccess(List<String> origins, List<String> hosts, List<String> advertisedUrls) {
+    }
 
     /// The certificates of a port, in PEM files.
     ///

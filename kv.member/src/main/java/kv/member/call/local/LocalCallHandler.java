@@ -90,6 +90,11 @@ public final class LocalCallHandler implements HttpHandler {
     }
 
     @Override
+    public boolean needsLogin(String path) {
+        return true;
+    }
+
+    @Override
     public void handle(HttpExchange exchange) {
         try {
             LocalCall call = find(exchange);

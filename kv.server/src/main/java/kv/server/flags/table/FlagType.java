@@ -81,11 +81,11 @@ public enum FlagType {
             return UrlText.list(text);
         }
     },
-    /// Web origins separated by commas: URLs, or `*`.
+    /// Web origins separated by commas: URLs, or `*`. May be empty.
     ORIGINS {
         @Override
         public Object parse(String text) {
-            return Arrays.stream(text.split(",", -1))
+            return text.isEmpty() ? List.of() : Arrays.stream(text.split(",", -1))
                     .map(origin -> origin.equals("*") ? origin : UrlText.ofEtcd(origin))
                     .map(Object::toString).toList();
         }

@@ -49,9 +49,9 @@ final class SecurityFlags {
             served("cipher-suites", WORDS, "", "TLS cipher suites, in Go's names."),
             served("tls-min-version", TEXT, "TLS1.2", "Minimum TLS version."),
             served("tls-max-version", TEXT, "", "Maximum TLS version."),
-            served("cors", ORIGINS, "*", "Web origins that may use the client port."),
-            served("host-whitelist", WORDS, "*",
-                    "Accepted Host headers of HTTP requests without TLS."));
+            served("cors", ORIGINS, "", "Origins of web pages that may send requests; * for all."),
+            served("host-whitelist", WORDS, "",
+                    "Further host names for HTTP requests without TLS; * for all."));
 
     /// The flags for user authentication, which are a separate group in the help text, as in etcd.
     static final List<Flag> AUTH = List.of(

@@ -75,7 +75,7 @@ class PeerPortIT {
         assertEquals(404, get(member, "/raft/stream/msgapp/abc", known));
         assertEquals(404, get(member, "/raft/stream/nothing/abc", known));
         assertEquals(404, get(member, "/raft/stream/message/xyz", known));
-        cutOff(member, "POST /raft/snapshot HTTP/1.1\r\nHost: x\r\n" + known
+        cutOff(member, "POST /raft/snapshot HTTP/1.1\r\nHost: [::1]\r\n" + known
                 + "Content-Length: 1000000\r\n\r\n" + "\0".repeat(7) + "\5abcde");
         for (int i = 0; i < NOISES; i++) {
             cutOff(member, new String(noise(random, 2_000), StandardCharsets.ISO_8859_1));
@@ -108,14 +108,14 @@ class PeerPortIT {
 
     private static int post(ProcessMember member, String path, String headers, byte[] body)
             throws IOException {
-        return status(member, "POST " + path + " HTTP/1.1\r\nHost: x\r\n" + headers
+        return status(member, "POST " + path + " HTTP/1.1\r\nHost: [::1]\r\n" + headers
                 + "Content-Length: " + body.length + "\r\nConnection: close\r\n\r\n"
                 + new String(body, StandardCharsets.ISO_8859_1));
     }
 
     private static int get(ProcessMember member, String path, String headers)
             throws IOException {
-        return status(member, "GET " + path + " HTTP/1.1\r\nHost: x\r\n" + headers
+        return status(member, "GET " + path + " HTTP/1.1\r\nHost: [::1]\r\n" + headers
                 + "X-Raft-To: " + Long.toHexString(member.id())
                 + "\r\nConnection: close\r\n\r\n");
     }

@@ -34,7 +34,7 @@ enum HeldInput {
             + "a:\r\n".repeat(55), watchJson())),
     H1_SMALL_FIELDS(_ -> "GET / HTTP/1.1\r\n" + "a:\r\n".repeat(900)),
     H1_QUERY(_ -> post("/v3/watch?" + "a&b&c&d=&".repeat(250), watchJson())),
-    H1_TRAILERS(_ -> "POST / HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n"
+    H1_TRAILERS(_ -> "POST / HTTP/1.1\r\nHost: [::1]\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n"
             + "a:\r\n".repeat(900)),
     H1_PIPELINE(_ -> post("/v3/watch", watchJson()) + get("/", "").repeat(2000)),
     H1_PIPELINE_AFTER_A_LARGE_REQUEST(_ -> post("/version", large())
@@ -122,7 +122,7 @@ enum HeldInput {
     }
 
     private static String get(String target, String fields) {
-        return "GET " + target + " HTTP/1.1\r\nHost: h\r\n" + fields + "\r\n";
+        return "GET " + target + " HTTP/1.1\r\nHost: [::1]\r\n" + fields + "\r\n";
     }
 
     private static String post(String target, String body) {
@@ -130,7 +130,7 @@ enum HeldInput {
     }
 
     private static String request(String line, String fields, String body) {
-        return line + " HTTP/1.1\r\nHost: h\r\n" + fields + "Content-Length: " + body.length()
+        return line + " HTTP/1.1\r\nHost: [::1]\r\n" + fields + "Content-Length: " + body.length()
                 + "\r\n\r\n" + body;
     }
 

@@ -20,7 +20,7 @@ import kv.net.dns.Resolver;
 /// A separate port for `/metrics` and health checks, with the JDK's HTTP server. It also works
 /// while the client port is not ready yet, or overloaded. Each request runs on its own thread.
 ///
-/// As on etcd's metrics port, there is no CORS and no host whitelist. Other paths return 404.
+/// As on etcd's metrics port, there are no CORS headers. Other paths return 404.
 final class MetricsListener implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(MetricsListener.class.getName());

@@ -11,6 +11,7 @@ import io.prometheus.client.hotspot.VersionInfoExports;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.metrics.Metrics;
@@ -51,9 +52,16 @@ final class PrometheusMetrics implements Metrics {
     }
 
     @Override
-    public synchronized URI listen(URI url, List<HttpHandler> also) {
+    public URI listen(URI url, List<HttpHandler> also) {
+        return listen(url, also, UnaryOperator.identity());
+    }
+
+    @Override
+    public synchronized URI listen(
+            URI url, List<HttpHandler> also, UnaryOperator<HttpHandler> guard) {
         List<HttpHandler> all = new ArrayList<>(also);
         all.add(handler);
+        all.replaceAll(guard);
         MetricsListener listener = MetricsListener.open(url, all);
         listeners.add(listener);
         return listener.url();

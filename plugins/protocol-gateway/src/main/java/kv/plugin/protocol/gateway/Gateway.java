@@ -59,6 +59,11 @@ final class Gateway implements HttpHandler {
     }
 
     @Override
+    public boolean needsLogin(String path) {
+        return !path.equals("/v3/auth/status");
+    }
+
+    @Override
     public void handle(HttpExchange exchange) {
         String method = Paths.ALL.get(exchange.path());
         if (exchange.path().equals(PREFIX)) {

@@ -224,11 +224,14 @@ final class GrpcProxy {
                 (int) flags.number("self-signed-cert-validity"),
                 flags.words("listen-cipher-suites"), flags.text("tls-min-version"),
                 flags.text("tls-max-version"));
+        String advertised = flags.text("advertise-client-url");
+        var web = new ProgramPort.WebAccess(flags.words("cors"), flags.words("host-whitelist"),
+                List.of(advertised.contains("://") ? advertised : "http://" + advertised));
         return new ProgramPort(url, tls, new ProtocolLimits(
                 (int) Math.min(Integer.MAX_VALUE / 2, flags.number("max-send-bytes")),
                 flags.number("max-concurrent-streams"),
                 flags.duration("grpc-keepalive-min-time").toMillis(),
                 flags.duration("grpc-keepalive-interval").toMillis(),
-                flags.duration("grpc-keepalive-timeout").toMillis()));
+                flags.duration("grpc-keepalive-timeout").toMillis()), web);
     }
 }

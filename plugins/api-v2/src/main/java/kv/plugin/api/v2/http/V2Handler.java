@@ -48,6 +48,11 @@ public final class V2Handler implements HttpHandler, AutoCloseable {
     }
 
     @Override
+    public boolean needsLogin(String path) {
+        return true;
+    }
+
+    @Override
     public void handle(HttpExchange exchange) {
         String path = exchange.path();
         var reply = new JsonReplies(exchange);

@@ -122,7 +122,7 @@ final class WebExchange implements HttpSite.Carried {
 
     private Map<String, String> fields(Map<String, String> headers) {
         Map<String, String> fields = new LinkedHashMap<>();
-        site.accessHeaders(head.headers()).forEach((name, value) -> put(fields, name, value));
+        site.accessHeaders(head).forEach((name, value) -> put(fields, name, value));
         headers.forEach((name, value) -> put(fields, name, value));
         fields.put("date", DateFormatter.format(new Date()));
         return fields;
