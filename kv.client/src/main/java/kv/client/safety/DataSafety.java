@@ -17,11 +17,12 @@ import kv.client.cluster.Verdict.Level;
 import kv.client.local.MemberAnswer;
 import kv.client.local.MemberAnswers;
 import kv.client.local.MemberCalls;
+import kv.client.local.MissingAnswer;
 
 /// The state of the backup, and any damage to data, as the members report them. Immutable.
 ///
 /// @param backup the report of the member that writes the backup, or else of any that could; empty
-///     if no member has `--backup-url`
+///     if no member has `--backup-url`, or if the writer may be a member that has not answered
 /// @param damage one verdict for each finding
 /// @param agreements one verdict for each member that compares itself with etcd and does not differ
 public record DataSafety(
@@ -57,9 +58,13 @@ public record DataSafety(
             answer.value().stream().flatMap(report -> findings(answer.member(), report).stream())
                     .forEach(one -> (one.level() == Level.HEALTHY ? agreements : damage).add(one));
         }
+        // A member whose answer is missing may be the writer.
+        boolean complete =
+                backups.missingAnswers().stream().allMatch(MissingAnswer::isUnsupported);
         // A writer that is cut off from etcd's leader may not know that another has taken over.
-        return new DataSafety(backups.values().stream().max(Comparator
-                .comparing(BackupStatus::writing).thenComparing(one -> !one.isUnconfirmed())),
+        return new DataSafety(backups.values().stream().filter(one -> complete || one.writing())
+                .max(Comparator.comparing(BackupStatus::writing)
+                        .thenComparing(one -> !one.isUnconfirmed())),
                 List.copyOf(damage), List.copyOf(agreements));
     }
 

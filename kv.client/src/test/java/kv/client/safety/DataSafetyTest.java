@@ -59,6 +59,14 @@ class DataSafetyTest {
                 + " backup."), verdictTexts(FOLLOWER));
     }
 
+    @Test
+    void aMemberThatWasNotAskedMayBeTheWriter() {
+        var backups = new MemberAnswers<BackupStatus>(List.of(
+                new MemberAnswer<>(1, "m1", Optional.of(FOLLOWER), Optional.empty()),
+                new MemberAnswer<>(2, "m2", Optional.empty(), Optional.of("no login"))));
+        assertEquals(List.of(), DataSafety.of(backups, answers(List.of())).verdicts());
+    }
+
     private static BackupStatus reported(String more) {
         return BackupStatus.of("m1", ReportJson.read("{writing: true, ageMs: 0, maxLagMs: 5000,"
                 + " revision: 7, error: ''" + more + "}", BackupReport.class));
