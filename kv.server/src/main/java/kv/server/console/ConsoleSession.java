@@ -15,6 +15,7 @@ import kv.api.spi.client.ClientProvider;
 import kv.api.spi.client.ClientSession;
 import kv.api.spi.client.ClientTls;
 import kv.member.config.ServerConfig;
+import kv.member.loop.Clock;
 import kv.net.Url;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsFailures;
@@ -49,7 +50,7 @@ public final class ConsoleSession implements ClientSession {
     private record Route(ClientSession session, String url, long endNs) {
 
         Route(ClientSession session, String url, Duration lifetime) {
-            this(session, url, System.nanoTime() + lifetime.toNanos());
+            this(session, url, Clock.SYSTEM.nowNs() + lifetime.toNanos());
         }
     }
 
@@ -101,7 +102,7 @@ public final class ConsoleSession implements ClientSession {
         if (advertisedUrls.contains(endpoint)) {
             return new Route(own, ownUrl, 0);
         }
-        long nowNs = System.nanoTime();
+        long nowNs = Clock.SYSTEM.nowNs();
         routes.values().removeIf(route -> nowNs - route.endNs() > 0);
         Route route = routes.get(endpoint);
         if (route == null) {
