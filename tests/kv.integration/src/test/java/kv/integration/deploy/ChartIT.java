@@ -228,6 +228,33 @@ class ChartIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            replicas=1                                        | false
+            auth.rootPasswordSecret=a                         | true
+            tls.clientSecret=a                                | true
+            auth.rootPasswordSecret=a,tls.peerSecret=b        | false
+            """)
+    void aPolicyGuardsThePlainPeerPortOfAProtectedCluster(String values, boolean expected)
+            throws IOException {
+        assertEquals(expected, RenderedChart.render("image=kvd," + values).objects().stream()
+                .anyMatch(object -> object.text("kind").equals("NetworkPolicy")));
+    }
+
+    @Test
+    void thePolicyAdmitsOnlyMembersToThePeerPort() throws IOException {
+        ManifestPart policy = RenderedChart.render("image=kvd,auth.rootPasswordSecret=a,"
+                + "networkPolicy.clients[0].ipBlock.cidr=10.0.0.0/8")
+                .object("NetworkPolicy", "kvd");
+        List<ManifestPart> rules = policy.list("spec.ingress");
+        assertEquals(List.of(policy.at("spec.podSelector")), rules.getFirst().list("from").stream()
+                .map(source -> source.at("podSelector")).toList());
+        assertEquals(List.of("1", "2379", "2381"),
+                rules.getLast().list("ports").stream().map(port -> port.text("port")).toList());
+        assertEquals("2378", rules.getLast().list("ports").getFirst().text("endPort"));
+        assertTrue(rules.getLast().list("from").toString().matches(".*kvd-hook.*10.0.0.0/8.*"));
+    }
+
     @Test
     void aCertificateForJoinsOutranksRootsPassword() throws IOException {
         RenderedChart release = RenderedChart.render(
