@@ -48,7 +48,7 @@ class BitnamiSettingsIT {
                 cat >kvd <<'END'
                 #!/bin/sh
                 echo "started $*" && env
-                [ -z "$ETCD_ROOT_PASSWORD_FILE" ] || cat "$ETCD_ROOT_PASSWORD_FILE" >received
+                [ -z "$ETCD_ROOT_PASSWORD_FILE" ] || cat "$ETCD_ROOT_PASSWORD_FILE" >received || :
                 END
                 ln -s kvd curl && chmod +x *
                 """).inDirectory(root).succeed(ContainerSpec.JLINK);
@@ -72,14 +72,28 @@ class BitnamiSettingsIT {
     @CsvSource(delimiter = '|', textBlock = """
             run.sh                                               | Set ETCD_ROOT_PASSWORD
             ALLOW_NONE_AUTHENTICATION=no etcd                    | Set ETCD_ROOT_PASSWORD
-            ETCD_ROOT_PASSWORD_FILE=missing run.sh               | Mount it
-            ETCD_ROOT_PASSWORD_FILE=bin etcd                     | Mount it
-            touch empty; ETCD_ROOT_PASSWORD_FILE=empty run.sh    | Mount it
             ETCD_ROOT_PASSWORD=sesame etcd --config-file c       | Set root-password-file in c
             mount_config; ETCD_ROOT_PASSWORD=sesame run.sh       | Set root-password-file in opt
             mount_config; etcd                                   | Name it in ETCD_CONFIG_FILE
             ETCD_CFG_CLIENT_CERT_AUTH=true etcd                  | ETCD_CFG_CLIENT_CERT_AUTH has no
             ETCD_CERT_FILE_FILE=f etcd                           | Set ETCD_CERT_FILE instead
+            """)
+    void neverDropsAProtection(String line, String advice) throws IOException {
+        assertRefused(line, advice);
+        assertRefused("kvd_data default.etcd; kvd_data $volume; " + line, advice);
+    }
+
+    @Test
+    void leavesAMissingPasswordFileToTheServerOverOwnData() throws IOException {
+        assertTrue(run("kvd_data default.etcd; ETCD_ROOT_PASSWORD_FILE=missing etcd")
+                .requireSuccess().contains("ETCD_ROOT_PASSWORD_FILE=missing"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ETCD_ROOT_PASSWORD_FILE=missing run.sh               | Mount it
+            ETCD_ROOT_PASSWORD_FILE=bin etcd                     | Mount it
+            touch empty; ETCD_ROOT_PASSWORD_FILE=empty run.sh    | Mount it
             ETCD_DISASTER_RECOVERY=yes etcd                      | ETCD_BACKUP_URL
             mkdir -p bitnami/etcd; etcd                          | --target bitnami
             """)
@@ -103,8 +117,8 @@ class BitnamiSettingsIT {
         "ETCD_DATA_DIR=m.etcd etcd", "echo 'name: m # name: x' >c; etcd --config-file=c --name x",
         "echo '{\"name\": \"x\", \"data-dir\": \"m.etcd\"}' >c; ETCD_CONFIG_FILE=c etcd"})
     void findsOwnDataAndLeavesItWhereItIs(String line) throws IOException {
-        CommandResult result =
-                run("kvd_data m.etcd; etcd_data $volume; export ETCD_CFG_A=b; " + line);
+        CommandResult result = run(
+                "kvd_data m.etcd; etcd_data $volume; export ETCD_DISASTER_RECOVERY=yes; " + line);
         result.requireSuccess();
         assertFalse(result.out().contains("bitnami/etcd"), result::output);
     }
