@@ -44,6 +44,7 @@ import kv.member.service.Publication;
 import kv.member.service.ReadLane;
 import kv.member.service.ReadPool;
 import kv.member.service.ServiceContext;
+import kv.member.service.auth.AuthBaseline;
 import kv.member.storage.Engines;
 import kv.member.storage.IndexFile;
 import kv.member.storage.KeyIndexSaver;
@@ -297,6 +298,7 @@ public final class Member {
                 "file", torn.file(), "offset", torn.offset(), "pattern", torn.reason(),
                 "last-index", torn.lastIndex()));
         indexFile.beginWriting();
+        AuthBaseline.save(world.files(), config, state.authBaseline());
         writing = true;
     }
 
@@ -355,7 +357,8 @@ public final class Member {
         publication.replayed().thenRun(services.growth()::onReplayFinished);
         ready.thenRun(this::startCountingQuotas);
         publication.begin(config.auth().rootPassword()
-                .map(file -> services.initialAuth(file, ready)).orElse(ready));
+                .map(file -> services.initialAuth(file, state.authBaseline(), ready))
+                .orElse(ready));
     }
 
     private void startCountingQuotas() {

@@ -4,6 +4,7 @@ import java.security.SecureRandom;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -86,6 +87,7 @@ import kv.member.service.ReadPool;
 import kv.member.service.Reads;
 import kv.member.service.ReplicatedKv;
 import kv.member.service.ServiceContext;
+import kv.member.service.auth.AuthBaseline;
 import kv.member.service.auth.InitialAuth;
 import kv.member.service.auth.LocalLogin;
 import kv.member.service.auth.Logins;
@@ -229,7 +231,8 @@ public final class MemberServices {
     /// Puts [InitialAuth] between the member's publication and its readiness.
     ///
     /// @return the future for the publication to complete
-    CompletableFuture<Void> initialAuth(RootPasswordFile file, CompletableFuture<Void> ready) {
+    CompletableFuture<Void> initialAuth(
+            RootPasswordFile file, Optional<AuthBaseline> restored, CompletableFuture<Void> ready) {
         world.metrics().gauge("kvd_auth_unexpectedly_off",
                 "1 while authentication is off although --root-password-file is set.", Map.of(),
                 () -> context.view().get().users().enabled() ? 0 : 1);
@@ -237,7 +240,7 @@ public final class MemberServices {
         var auth = new InitialAuth(
                 context, survey, loops::leadingTerm, newPasswords(), world.clock(), ready);
         var published = new CompletableFuture<Void>();
-        published.thenRun(() -> auth.begin(file)).exceptionally(failure -> {
+        published.thenRun(() -> auth.begin(file, restored)).exceptionally(failure -> {
             ready.completeExceptionally(failure.getCause());
             return null;
         });

@@ -1,6 +1,7 @@
 package kv.member;
 
 import java.security.SecureRandom;
+import java.util.Optional;
 import java.util.function.Supplier;
 import kv.member.cluster.Cluster;
 import kv.member.cluster.ClusterBootstrap;
@@ -17,6 +18,7 @@ import kv.member.consensus.command.RequestMeters;
 import kv.member.consensus.command.SlowRequests;
 import kv.member.consensus.command.WriteAdmission;
 import kv.member.service.Headers;
+import kv.member.service.auth.AuthBaseline;
 import kv.member.service.auth.token.TokenOptions;
 import kv.member.service.auth.token.Tokens;
 import kv.member.storage.Engines;
@@ -39,9 +41,11 @@ import kv.store.wal.WalDirectory;
 /// @param headers creates the headers of responses
 /// @param proposalRegistry the proposals in flight
 /// @param meters measures requests
+/// @param authBaseline present if root is yet to be added to restored data
 public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore store,
         Cluster cluster, Alarms alarms, Tokens tokens, Headers headers,
-        ProposalRegistry proposalRegistry, RequestMeters meters) {
+        ProposalRegistry proposalRegistry, RequestMeters meters,
+        Optional<AuthBaseline> authBaseline) {
 
     /// Opens the state from the write-ahead log and the storage engine. Neither is changed, unless
     /// the member is new or is forced to be a cluster of its own.
@@ -62,6 +66,8 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
             Headers headers = new Headers(found.clusterId(), found.memberId(), raft);
             MvccStore store = MvccStore.open(engines.current(),
                     indexFile.read(found, world.memory().plan()), options(config, world), headers);
+            Optional<AuthBaseline> baseline = AuthBaseline.ofRestored(
+                    world.files(), config, found.looksRestored(), store.view().users());
             if (forced) { // forcing writes to the log, so refuse invalid token options first
                 TokenOptions.open(config.auth(), world.clock(), new SecureRandom(), 0)
                         .stopReloading();
@@ -70,28 +76,30 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
                 founding.withdraw();
             }
             founding.requireNoOtherLeader();
-            return of(config, world, forced ? found.forced(bootstrap) : found, engines, store,
-                    headers);
+            RecoveredLog log = forced ? found.forced(bootstrap) : found;
+            return new MemberState(log, engines, store,
+                    new Cluster(store.view().tables(),
+                            new LearnerLimit(config.limits().maxLearners())),
+                    new Alarms(store.view().tables()),
+                    TokenOptions.open(config.auth(), world.clock(), new SecureRandom(),
+                            log.wal().lastIndex()),
+                    headers, newRegistry(world), newMeters(config, world), baseline);
         } catch (RuntimeException | Error refused) {
             found.wal().close();
             throw refused;
         }
     }
 
-    private static MemberState of(ServerConfig config, MemberEnvironment world,
-            RecoveredLog recoveredLog, Engines engines, MvccStore store, Headers headers) {
+    private static ProposalRegistry newRegistry(MemberEnvironment world) {
         WriteAdmission admission =
                 new WriteAdmission(world.memory().plannedBytes(MemoryShare.PROPOSALS));
         world.memory().addUsageMeter(MemoryShare.PROPOSALS, admission::usedBytes);
-        return new MemberState(recoveredLog, engines, store,
-                new Cluster(store.view().tables(),
-                        new LearnerLimit(config.limits().maxLearners())),
-                new Alarms(store.view().tables()),
-                TokenOptions.open(config.auth(), world.clock(), new SecureRandom(),
-                        recoveredLog.wal().lastIndex()), headers,
-                new ProposalRegistry(admission),
-                new RequestMeters(world.clock(), new KeyCounts(world.metrics()), new SlowRequests(
-                        world.metrics(), config.limits().slowApplyNs())));
+        return new ProposalRegistry(admission);
+    }
+
+    private static RequestMeters newMeters(ServerConfig config, MemberEnvironment world) {
+        return new RequestMeters(world.clock(), new KeyCounts(world.metrics()),
+                new SlowRequests(world.metrics(), config.limits().slowApplyNs()));
     }
 
     private static MvccOptions options(ServerConfig config, MemberEnvironment world) {

@@ -74,8 +74,8 @@ final class SecurityRules {
                 .filter(metrics -> metrics.value("kvd_auth_unexpectedly_off").orElse(0) > 0)
                 .limit(1).map(scrape -> new Advice(Level.WARNING,
                         "Authentication is off although --root-password-file is set.",
-                        "The flag changes only a new cluster. Turn authentication on, or remove"
-                                + " the flag.", ENABLE_AUTH, Advice.ACCESS));
+                        "The flag changes only a new or just restored cluster. Turn authentication"
+                                + " on, or remove the flag.", ENABLE_AUTH, Advice.ACCESS));
     }
 
     /// Other clusters may rely on certificates alone, as under kubeadm. But `kvd init` also issues

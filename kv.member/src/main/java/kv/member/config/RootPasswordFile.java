@@ -44,6 +44,18 @@ public final class RootPasswordFile {
         }
     }
 
+    /// Says why [#read] would fail. Does not read a pipe.
+    public Optional<String> describeFault() {
+        try {
+            if (!Files.exists(path) || Files.isRegularFile(path) || Files.isDirectory(path)) {
+                read();
+            }
+            return Optional.empty();
+        } catch (RefusedStart unusable) {
+            return Optional.of(unusable.reason());
+        }
+    }
+
     private String readAndCheck() {
         String password;
         try {
@@ -65,7 +77,7 @@ public final class RootPasswordFile {
     }
 
     private static RefusedStart refusal(String fault) {
-        return RefusedStart.because("a new cluster needs root's password",
+        return RefusedStart.because("a new or restored cluster needs root's password",
                         "the file of --root-password-file " + fault)
                 .advise("name a text file that user " + ProcessUser.describe()
                         + " can read, with a password of 1 to "

@@ -156,7 +156,12 @@ public record RecoveredLog(
     /// Whether the engine has data although no leader was ever elected, as after a restore by any
     /// tool.
     public boolean looksRestored() {
-        return applied.index() > 0 && found.state().term() <= FOUNDING_TERM;
+        return looksRestored(applied, found.state().term());
+    }
+
+    /// See [#looksRestored()].
+    public static boolean looksRestored(WalPosition applied, long currentTerm) {
+        return applied.index() > 0 && currentTerm <= FOUNDING_TERM;
     }
 
     /// Position of the newest entry in an engine.

@@ -13,7 +13,9 @@ import kv.api.process.ProcessUser;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.cluster.peer.RemoteCluster;
+import kv.member.cluster.version.ApplyDeviation.Feature;
 import kv.member.cluster.version.ReportedProgram;
+import kv.member.config.RootPasswordFile;
 import kv.member.config.ServerConfig;
 import kv.member.offline.takeover.MixedDirectoryCheck;
 import kv.member.offline.takeover.TakeoverPreview;
@@ -86,6 +88,7 @@ public final class TakeoverDryRun {
         data.ifPresent(preview -> {
             findings.check("disk", () -> checkDisk(preview));
             checkMemory(preview);
+            config.auth().rootPassword().ifPresent(file -> checkRootPassword(file, preview));
             findings.check("peers", () -> new PeerUrlCheck(config.cluster(), preview.memberId())
                     .check(preview.members().members(), findings));
         });
@@ -169,6 +172,18 @@ public final class TakeoverDryRun {
         } else {
             findings.warn("memory", sizes + "; compact etcd's key history and check again, or set a"
                     + " larger -Xmx in KVD_JVM_OPTS");
+        }
+    }
+
+    private void checkRootPassword(RootPasswordFile file, TakeoverPreview preview) {
+        if (preview.isRestoredWithoutUsers()) {
+            file.describeFault().ifPresentOrElse(fault -> findings.refuse("users", fault),
+                    () -> findings.warn("users", "the data is restored and has no users, so the"
+                            + " first start turns authentication on; to keep it off, remove"
+                            + " --root-password-file"));
+        } else if (!preview.features().contains(Feature.USERS)) {
+            findings.warn("users", "authentication is off, and --root-password-file turns it on"
+                    + " only if the cluster has never had a key, a lease or a user");
         }
     }
 

@@ -30,6 +30,7 @@ import kv.store.file.FileAccess.OpenMode;
 ///   <data-dir>/member/revocations       the revoked certificates, if there have been any
 ///   <data-dir>/member/join.intent       the next step of an unfinished join
 ///   <data-dir>/member/founded-alone     that the member has founded an empty store alone
+///   <data-dir>/member/restored-without-users   that root's password is yet to be set
 ///   <data-dir>/member/backup.since      when it first ran with a continuous backup
 ///   <data-dir>/member/restored.txt      the history and index from which it was restored
 ///   <data-dir>/member/wal/              the log, kv.store.wal
@@ -204,6 +205,11 @@ public final class DataDirectory implements AutoCloseable {
     /// The file which says that the member has founded an empty store alone.
     public static Path soleFounding(Path directory) {
         return directory.resolve("member").resolve("founded-alone");
+    }
+
+    /// The file which says that the member was restored without users, and has a root password.
+    public static Path authBaseline(Path directory) {
+        return directory.resolve("member").resolve("restored-without-users");
     }
 
     /// The file in which a learner counts its failed starts. A voter has none.

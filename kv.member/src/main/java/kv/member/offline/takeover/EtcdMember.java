@@ -18,8 +18,9 @@ import kv.store.wal.WalPosition;
 /// @param latest the members at the end of the log, whose last entries may not be committed
 /// @param metadata the log's metadata record, with the ids of the member and its cluster
 /// @param rules the rules of apply at that position, if the log has an entry with them
+/// @param currentTerm the term in the log's state record
 record EtcdMember(Path database, WalPosition at, Membership members, Membership latest,
-        ByteString metadata, Optional<ApplyRules> rules) {
+        ByteString metadata, Optional<ApplyRules> rules, long currentTerm) {
 
     /// What an engine gets from the database.
     EngineLoader.Contents contents(BoltFile file) {

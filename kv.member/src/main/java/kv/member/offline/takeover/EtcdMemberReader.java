@@ -64,7 +64,8 @@ final class EtcdMemberReader {
             throw DatabaseMark.tooNew(log.path(), newer);
         });
         return new EtcdMember(newest.database(), new WalPosition(index, term(found, index)),
-                members, later, found.metadata(), LoggedApplyRules.at(found, index));
+                members, later, found.metadata(), LoggedApplyRules.at(found, index),
+                found.state().term());
     }
 
     private DatabaseMark received(DatabaseMark old, long index) throws IOException {

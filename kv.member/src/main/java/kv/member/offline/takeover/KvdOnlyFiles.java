@@ -34,6 +34,7 @@ final class KvdOnlyFiles {
         parts.add(DataDirectory.etcdAgreement(directory.root()));
         parts.add(DataDirectory.ownAlarm(directory.root()));
         parts.add(DataDirectory.soleFounding(directory.root()));
+        parts.add(DataDirectory.authBaseline(directory.root()));
         parts.add(DataDirectory.learnerStarts(directory.root()));
         return parts.stream().filter(files::exists).toList();
     }

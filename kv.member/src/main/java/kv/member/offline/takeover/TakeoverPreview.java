@@ -12,7 +12,9 @@ import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.Membership;
 import kv.member.cluster.version.ApplyDeviation.Feature;
+import kv.member.consensus.RecoveredLog;
 import kv.member.consensus.apply.Alarms;
+import kv.store.auth.AuthState;
 import kv.store.bolt.BoltDamage;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
@@ -34,10 +36,14 @@ public final class TakeoverPreview {
     private final TakeoverPlan plan;
     private final Set<Feature> features;
     private final long keyIndexBytes;
+    private final boolean isRestoredWithoutUsers;
 
     private TakeoverPreview(TakeoverPlan plan, BoltFile database, boolean running) {
         this.plan = plan;
-        features = features(TableRows.load(new BoltRows(database)));
+        TableRows tables = TableRows.load(new BoltRows(database));
+        features = features(tables);
+        isRestoredWithoutUsers = AuthState.of(tables).userNames().isEmpty()
+                && RecoveredLog.looksRestored(plan.member().at(), plan.member().currentTerm());
         if (!running) {
             database.check();
         }
@@ -118,6 +124,11 @@ public final class TakeoverPreview {
     /// The features that are active in etcd's data: authentication and the `NOSPACE` alarm.
     public Set<Feature> features() {
         return features;
+    }
+
+    /// Whether etcdutl has restored data without users, and no member has run on it.
+    public boolean isRestoredWithoutUsers() {
+        return isRestoredWithoutUsers;
     }
 
     /// An upper estimate of the heap that the key index needs.

@@ -18,11 +18,13 @@ import kv.member.service.ServiceContext;
 import kv.store.auth.Account;
 import kv.store.mvcc.ReadView;
 
-/// Turns authentication on in a new cluster, and delays the member's readiness until then.
+/// Turns authentication on in a new cluster, or in a restored one without users, and delays the
+/// member's readiness until then.
 ///
-/// The replicated state alone tells which [InitialAuthStep] is due, so any founder continues after
-/// a crash. These entries have no conditions, and a late copy of one could undo an operator's
-/// `auth disable`. So only the leader proposes them, for its own term, and each once in that term.
+/// The replicated state and the [AuthBaseline] tell which [InitialAuthStep] is due, so any founder
+/// continues after a crash. These entries have no conditions, and a late copy of one could undo an
+/// operator's `auth disable`. So only the leader proposes them, for its own term, and each once in
+/// that term.
 ///
 /// Runs as a chain of the clock's tasks, one at a time.
 public final class InitialAuth {
@@ -39,6 +41,7 @@ public final class InitialAuth {
     private final CompletableFuture<Void> ready;
     /// The last proposal that may have entered the log.
     private final AtomicReference<Attempt> proposed = new AtomicReference<>();
+    private Optional<AuthBaseline> restored = Optional.empty();
     private long pollCount;
 
     private record Attempt(long term, InitialAuthStep step) {
@@ -68,8 +71,11 @@ public final class InitialAuth {
                         + " docs/reference/security.md"));
     }
 
-    /// Called when the member has replayed its log. Reads the file only if the cluster is new.
-    public void begin(RootPasswordFile file) {
+    /// Called when the member has replayed its log. Reads the file only if a step is due.
+    ///
+    /// @param baseline present if the cluster was restored without users
+    public void begin(RootPasswordFile file, Optional<AuthBaseline> baseline) {
+        restored = baseline;
         if (dueStep().isEmpty()) {
             finish();
             return;
@@ -92,12 +98,13 @@ public final class InitialAuth {
         });
     }
 
-    /// Empty if clients have used the cluster. The revision shows deleted keys too.
+    /// Empty if clients have used a new cluster. The revision shows deleted keys too.
     private Optional<InitialAuthStep> dueStep() {
         ReadView view = context.view().get();
         boolean used = view.revision() > 1 || view.lessor().count() > 0
                 || !context.cluster().membership().learners().isEmpty();
-        return used ? Optional.empty() : InitialAuthStep.next(view.users());
+        return restored.or(() -> used ? Optional.empty() : Optional.of(AuthBaseline.NEW))
+                .flatMap(baseline -> InitialAuthStep.next(view.users(), baseline));
     }
 
     private void poll(String password, String hash) {
@@ -181,7 +188,8 @@ public final class InitialAuth {
     private void finish() {
         if (!context.view().get().users().enabled()) {
             LOG.warn("authentication is off although --root-password-file is set",
-                    "reason", "the flag changes only a new cluster",
+                    "reason", "the flag changes only a new cluster, or a restored one without"
+                            + " users at its first start",
                     "next-step", "run `kvsh user add root` and `kvsh auth enable`, or remove the"
                             + " flag");
         }

@@ -14,12 +14,13 @@ enum InitialAuthStep {
     ADD_USER, ADD_ROLE, GRANT_ROLE, ENABLE;
 
     /// The step that is due. Empty if authentication is on, or if users and roles have seen any
-    /// other change, such as `auth disable`: the auth revision, which begins at 1 and counts all
-    /// changes, is then higher than the earlier steps explain.
-    static Optional<InitialAuthStep> next(AuthState users) {
+    /// other change since the baseline, such as `auth disable`: the auth revision is then higher
+    /// than the earlier steps explain.
+    static Optional<InitialAuthStep> next(AuthState users, AuthBaseline baseline) {
         InitialAuthStep step = firstMissing(users);
-        return Optional.of(step)
-                .filter(next -> !users.enabled() && users.revision() == 1 + step.ordinal());
+        boolean hasSkippedRole = baseline.hasRootRole() && step.compareTo(ADD_ROLE) > 0;
+        long explained = baseline.revision() + step.ordinal() - (hasSkippedRole ? 1 : 0);
+        return Optional.of(step).filter(next -> !users.enabled() && users.revision() == explained);
     }
 
     private static InitialAuthStep firstMissing(AuthState users) {

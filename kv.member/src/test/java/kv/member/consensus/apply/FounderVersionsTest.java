@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,8 @@ class FounderVersionsTest implements Clock {
     void begin(@TempDir Path folder) throws IOException {
         new InitialAuth(world.context, world.versions.survey(), () -> 1,
                 new Passwords(Runnable::run, new Random(1), 4), this, new CompletableFuture<>())
-                .begin(new RootPasswordFile(Files.writeString(folder.resolve("file"), "secret")));
+                .begin(new RootPasswordFile(Files.writeString(folder.resolve("file"), "secret")),
+                        Optional.empty());
     }
 
     @Test

@@ -110,7 +110,8 @@ final class OperationFlags {
             served("verify-files-interval", DURATION, "24h0m0s", "Interval of a slow verification"
                     + " of this member's files in the background; 0s for none."),
             served("root-password-file", TEXT, "",
-                    "File with root's password. A new cluster then begins with authentication."),
+                    "File with root's password. A new cluster, or a restored one without users,"
+                            + " then begins with authentication."),
             served("tls-provider", TEXT, "", "auto (if empty), java, or boringssl, which gives"
                     + " clients with certificates lower latency after a start and the post-quantum"
                     + " key exchange, but refuses Ed25519 and P-521 keys, and a key usage without"

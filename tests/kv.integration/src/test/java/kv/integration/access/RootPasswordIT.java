@@ -123,6 +123,31 @@ class RootPasswordIT {
         }
     }
 
+    /// The role `root` exists already, and users have come and gone.
+    @Test
+    @Tag("long")
+    void protectsARestoredClusterWithoutUsers() throws Exception {
+        Path file = folder.resolve("password");
+        try (ProcessMember member = ProcessMember.kvd(folder.resolve("data")).start()) {
+            ExternalCommand kvsh = LinkedImage.BUILT.kvsh()
+                    .with("--endpoints", member.clientUrl(), "--command-timeout=60s");
+            kvsh.succeed("-c", "put a b; role add root; user add ann:x; user delete ann");
+            kvsh.succeed("snapshot", "save", folder.resolve("copy"));
+            member.stop();
+            member.deleteData();
+            member.restore(folder.resolve("copy")).with("--root-password-file=" + file);
+            assertTrue(member.runUntilExit().output().contains("needs root's password"));
+
+            Files.writeString(file, PASSWORD);
+            member.start();
+            assertTrue(kvsh.run("get", "a").output().contains(NO_USER));
+            kvsh.succeed("--user=root:" + PASSWORD, "auth", "disable");
+            member.stop();
+            member.start();
+            assertEquals("a\nb\n", kvsh.succeed("get", "a"));
+        }
+    }
+
     @Test
     void anEmptyFileFoundsNothing() throws Exception {
         Path data = folder.resolve("data");

@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class InitialAuthTest {
 
     private static final int STAGES = 5;
+    private static final int CRASHES = 4 * STAGES;
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
     private static final Caller.Asking<PutResponse> PUT = (services, call, reply) ->
             services.find(KvService.class).orElseThrow()
@@ -61,17 +62,19 @@ class InitialAuthTest {
     private int refusalCount;
 
     static IntStream seeds() {
-        return IntStream.range(0, 4 * STAGES);
+        return IntStream.range(0, 2 * CRASHES);
     }
 
     /// At each stage, the power fails for a sole founder, the leader, a follower, or all three.
+    /// The second half of the seeds begins from a snapshot without users.
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void noCrashLetsAClientInWithoutAPassword(int seed) throws IOException {
-        int victims = seed / STAGES;
-        provision(seed, victims == 0 ? 1 : 3, false);
+        int victims = seed % CRASHES / STAGES;
+        provision(seed, victims == 0 ? 1 : 3, seed >= CRASHES);
         givePasswords(founders);
         founders.forEach(Machine::start);
+        final long revision = revision(founders.getFirst());
         keepWriting(new Caller(cluster, ""));
         await(() -> founders.stream().anyMatch(
                 one -> SteadyCluster.isLeader(one) && stage(one) == seed % STAGES));
@@ -90,7 +93,7 @@ class InitialAuthTest {
         byte[] hash = users(leader()).account("root").orElseThrow().passwordHash().toByteArray();
         assertEquals(1, founders.stream().filter(one ->
                 Bcrypt.matches(password(one).getBytes(StandardCharsets.UTF_8), hash)).count());
-        assertEquals(1, leader().running().member().state().store().view().revision());
+        assertEquals(revision, revision(leader()));
     }
 
     @Test
@@ -140,9 +143,9 @@ class InitialAuthTest {
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3})
+    @ValueSource(longs = {1, 2, 3, 4, 5})
     void authDisableOutlastsLateMessagesAndRestarts(long seed) throws IOException {
-        provision(seed, 3, false);
+        provision(seed, 3, seed > 3);
         givePasswords(founders);
         cluster.network().conditions(
                 new NetworkConditions(0, 300, TimeUnit.MILLISECONDS.toNanos(200)));
@@ -243,6 +246,10 @@ class InitialAuthTest {
 
     private Machine follower() {
         return founders.get((leader().number() + 1) % founders.size());
+    }
+
+    private static long revision(Machine machine) {
+        return machine.running().member().state().store().view().revision();
     }
 
     private static AuthState users(Machine machine) {
