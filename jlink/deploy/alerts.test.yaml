@@ -296,7 +296,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: kvd, instance: bad, port: peer, severity: warning}
             exp_annotations:
-              summary: Revoked certificates may work again. Install the newest revocation list.
+              summary: Revocations have disappeared. Install the newest revocation list.
               runbook: docs/alerts.md#kvdrevocationslost
 
   - interval: 1m

@@ -274,7 +274,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: Revoked certificates may work again. Install the newest revocation list.
+          summary: Revocations have disappeared. Install the newest revocation list.
           runbook: docs/alerts.md#kvdrevocationslost
 
       - alert: KvdPeerConnectionsFail

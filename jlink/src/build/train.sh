@@ -83,7 +83,7 @@ member() {
         --log-format json --listen-client-urls http://127.0.0.1:0 \
         --advertise-client-urls http://127.0.0.1:0 \
         --peer-cert-file "$keys/own.pem" --peer-key-file "$keys/own.key" \
-        --peer-trusted-ca-file "$keys/ca.pem" --peer-client-cert-auth \
+        --peer-trusted-ca-file "$keys/ca.pem" \
         --listen-peer-urls "$peer" --initial-advertise-peer-urls "$peer" \
         --initial-cluster "$cluster" "$@" >"$work/$name.out" 2>"$work/$name.log" &
     members="$members $!"

@@ -70,11 +70,15 @@ public final class ConsoleProgram implements ProgramProvider {
         }
         Optional<Supplier<SSLEngine>> tls = "https".equals(url.getScheme())
                 ? Optional.of(host.engines(url, certificates(flags))) : Optional.empty();
+        if (tls.isEmpty() && file(flags, "trusted-ca-file").isPresent()) {
+            throw new ProgramRefusal("cannot enforce --trusted-ca-file without TLS; use https in"
+                    + " --listen-url, or remove --trusted-ca-file");
+        }
         ClientSession session = host.add(host.connect(ClientOptions.to(endpoints).with(
                 new ClientTls(file(flags, "cert"), file(flags, "key"), file(flags, "cacert"),
                         false))));
         boolean guests = file(flags, "cert").isEmpty() || flags.isOn("allow-guests")
-                || tls.isPresent() && file(flags, "trusted-ca-file").isPresent();
+                || file(flags, "trusted-ca-file").isPresent();
         var options = new ConsoleOptions(url, session, () -> metrics(session, endpoints), guests,
                 tls, environment(flags.text("environment")), flags.isOn("read-only"),
                 flags.words("masked-keys"), OwnMember.UNKNOWN);

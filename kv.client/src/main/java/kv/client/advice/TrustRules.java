@@ -124,11 +124,13 @@ final class TrustRules {
         if (parts.isEmpty()) {
             return Stream.empty();
         }
-        return Stream.of(warning("Revocations have disappeared, so revoked certificates may work"
-                + " again: " + String.join("; ", parts),
-                "Install the newest revocation list (CRL). If an old copy of the folder of kvd init"
-                        + " was used, see Keep one working copy in docs/security.md. Only if the"
-                        + " change is intended, run kvsh auth " + TrustReport.ACCEPT_CALL + "."));
+        return Stream.of(warning("Revocations have disappeared from the lists: "
+                + String.join("; ", parts),
+                "A member that has not seen them would admit these certificates."
+                        + " Install the newest revocation list (CRL). If an old copy of the folder"
+                        + " of kvd init was used, see Keep one working copy in docs/security.md."
+                        + " Only if the change is intended, run kvsh auth "
+                        + TrustReport.ACCEPT_CALL + "."));
     }
 
     /// If all members got the same invalid list, no comparison shows that the list has no effect.

@@ -144,7 +144,7 @@ class TrustRulesTest {
     @Test
     void reportsALossAlthoughNoMemberDiffers() {
         add(port("client", list("a.crl"), "aa"), new LostRevocations("client", list("a.crl", 1)));
-        assertEquals(List.of("Revocations have disappeared, so revoked certificates may work again:"
+        assertEquals(List.of("Revocations have disappeared from the lists:"
                 + " m1 lost 1 at the client port (a.crl)."), warnings());
     }
 

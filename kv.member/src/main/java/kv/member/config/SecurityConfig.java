@@ -9,8 +9,9 @@ import kv.transport.tls.TlsProvider;
 /// @param peer settings of the peer ports
 /// @param console settings of the console's addresses: those of the client ports, unless it has its
 ///     own certificate
+/// @param peerCertAuth whether `--peer-client-cert-auth` is set, and not only a CA for peers
 /// @param ownCertificateYears validity of new self-signed certificates, in years
 /// @param provider the implementation of TLS; empty for that of the process
 public record SecurityConfig(PortSecurity client, PortSecurity peer, PortSecurity console,
-        int ownCertificateYears, Optional<TlsProvider> provider) {
+        boolean peerCertAuth, int ownCertificateYears, Optional<TlsProvider> provider) {
 }

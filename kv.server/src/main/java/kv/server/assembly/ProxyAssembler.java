@@ -18,6 +18,7 @@ import kv.net.Url;
 import kv.server.discovery.ClusterDiscovery;
 import kv.server.http.proxy.HttpProxy;
 import kv.server.plugin.PluginCatalog;
+import kv.server.port.CertificateDemands;
 import kv.server.port.NettyNetwork;
 import kv.server.port.TlsPorts;
 import kv.store.file.DiskFiles;
@@ -43,6 +44,7 @@ record ProxyAssembler(ServerConfig config, PluginCatalog plugins, Assembly assem
     /// @throws RefusedStart if the configuration cannot be used
     List<URI> start() {
         LOG.info("v2 API proxy starting");
+        new CertificateDemands(config).checkClientPort();
         OpenMetrics metrics = OpenMetrics.open(config, plugins, assembly);
         EventLoops loops = assembly.add(Part.EVENT_LOOPS,
                 EventLoops.open(ServerAssembler.memoryPlan(config)

@@ -50,6 +50,7 @@ import kv.server.plugin.PluginSelection;
 import kv.server.plugin.backup.BackupProbe;
 import kv.server.plugin.backup.WatchedBackupTarget;
 import kv.server.port.BoundPorts;
+import kv.server.port.CertificateDemands;
 import kv.server.port.ClientCapacity;
 import kv.server.port.ClientTlsCall;
 import kv.server.port.NettyNetwork;
@@ -59,6 +60,7 @@ import kv.server.port.WarmUp;
 import kv.server.telemetry.MemoryReport;
 import kv.server.telemetry.ServerMetrics;
 import kv.server.telemetry.SpanExport;
+import kv.server.trust.RevocationHistory;
 import kv.server.trust.TrustMonitor;
 import kv.store.file.DataDirectory;
 import kv.store.file.EtcdGuard;
@@ -108,6 +110,7 @@ final class ServerAssembler {
     private boolean joinsAsLearner;
     private ThreadedMember member;
     private EtcdTakeover takeover;
+    private RevocationHistory revocations;
     private TrustMonitor trust;
     /// Whether etcd, or a release without the guard, has last run in the data directory.
     private boolean converts;
@@ -131,12 +134,14 @@ final class ServerAssembler {
     ///
     /// @return the bound addresses for clients
     List<URI> openListeners() {
+        new CertificateDemands(config).checkMember();
         metrics = OpenMetrics.open(config, plugins, assembly);
         memory = new MemberMemory(memoryPlan(config), SharedHeap.PROCESS);
         assembly.add(Part.ENGINE, memory.tenant());
         EventLoops loops = assembly.add(Part.EVENT_LOOPS,
                 EventLoops.open(memory.plan().eventLoopCount(config.limits().maxEventLoops())));
-        TlsPorts tls = assembly.add(Part.TLS, new TlsPorts(config));
+        revocations = new RevocationHistory(files, config.member().dataDirectory());
+        TlsPorts tls = assembly.add(Part.TLS, new TlsPorts(config, revocations::revoked));
         tls.bind(metrics.registry());
         if (!embedded) { // the warm-up needs the JVM options of bin/kvd
             tls.warmUpCipher();
@@ -168,8 +173,8 @@ final class ServerAssembler {
         member.localCalls().add(clientTls.create(config));
         join.finish(member, registry());
         new PeerUrlCheck(config.cluster(), member.memberId()).watch(member);
-        trust = assembly.add(Part.MEMBER, new TrustMonitor(files, config.member().dataDirectory(),
-                source, binding.tls().trust(), member::recordEvent));
+        trust = assembly.add(Part.MEMBER, new TrustMonitor(
+                revocations, source, binding.tls().trust(), member::recordEvent));
         trust.start(registry());
         trust.calls().forEach(member.localCalls()::add);
         if (protocols.isEmpty()) {
@@ -208,6 +213,9 @@ final class ServerAssembler {
         WalDirectory wal = WalDirectory.of(files, config.member().walDirectory());
         final boolean initialized = wal.holdsLog();
         converts = initialized && !guarded();
+        if (converts) {
+            new CertificateDemands(config).differenceFromEtcd().ifPresent(LOG::warn);
+        }
         final List<String> leftovers = DataDirectoryKind.leftovers(config.member().dataDirectory());
         openData(parts.engine().orElseThrow(), wal, working);
         ClusterBootstrap founding = named.orElseGet(() -> admit(wal, working));

@@ -11,11 +11,14 @@ import java.util.function.Consumer;
 import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.config.MemberConfig;
+import kv.member.config.ProcessConfig;
+import kv.member.config.RootPasswordFile;
 import kv.member.config.ServerConfig;
 import kv.member.log.LogOutputs;
 import kv.server.flags.Flags;
 import kv.server.flags.NothingToRun;
 import kv.server.plugin.PluginCatalog;
+import kv.server.port.CertificateDemands;
 import kv.server.port.TlsPorts;
 import kv.store.file.DiskFiles;
 
@@ -37,6 +40,7 @@ public record SettingsDryRun(ServerConfig config, CheckResults findings, Path sc
             settings.checkPlugins(settings.openPlugins());
             if (withCertificates) {
                 findings.check("certificates", () -> settings.checkCertificates().close());
+                settings.config().auth().rootPassword().ifPresent(settings::checkRootPassword);
             }
         });
     }
@@ -83,9 +87,30 @@ public record SettingsDryRun(ServerConfig config, CheckResults findings, Path sc
         run.notices().stream().filter(notice -> notice.level() != System.Logger.Level.INFO)
                 .forEach(notice ->
                         findings.warn("flags", notice.message() + " " + notice.fields()));
+        findings.check("certificates", () -> checkDemands(run.config(), findings));
         findings.check("data", () ->
                 new DirectoryChoiceCheck(run.config().member()).run(run.ignoredDirectories()));
         return run.config();
+    }
+
+    private static void checkDemands(ServerConfig config, CheckResults findings) {
+        var demands = new CertificateDemands(config);
+        if (config.process().proxy().mode() == ProcessConfig.ProxyMode.OFF) {
+            demands.checkMember();
+        } else {
+            demands.checkClientPort();
+        }
+        demands.differenceFromEtcd().ifPresent(text -> findings.warn("certificates", text));
+    }
+
+    /// Only the data shows whether a start needs the file, so a bad one is not refused here.
+    private void checkRootPassword(RootPasswordFile file) {
+        String effect = "a new cluster, and a restored one without users, begin with"
+                + " authentication; to keep them open, remove --root-password-file";
+        file.describeFault().ifPresentOrElse(
+                fault -> findings.warn("users", fault + ", so a new cluster, and a restored one"
+                        + " without users, would not start"),
+                () -> findings.reportOk("users", effect));
     }
 
     private void checkLogFiles() {

@@ -29,7 +29,8 @@ import kv.server.flags.yaml.Node;
 import kv.server.flags.yaml.YamlFile;
 
 /// Reads a configuration file with etcd's keys. An error names the file, the line and the key.
-/// Unknown keys and keys without a value are ignored, as in etcd, but with a warning.
+/// Unknown keys and keys without a value are ignored, as in etcd, but with a warning, unless
+/// that drops a protection.
 final class FileReader {
 
     private static final int MAX_BYTES = 1 << 20;
@@ -39,6 +40,10 @@ final class FileReader {
     private final Map<String, String> values = new LinkedHashMap<>();
     private final Map<String, List<String>> lists = new LinkedHashMap<>();
     private final Map<String, Place> places = new LinkedHashMap<>();
+    private final List<UnknownKey> misplaced = new ArrayList<>();
+
+    private record UnknownKey(Place place, Flag meant, String value) {
+    }
 
     private FileReader(String path, List<Notice> notices) {
         this.path = path;
@@ -57,8 +62,11 @@ final class FileReader {
         } catch (BadYaml e) {
             throw reader.refused(e.line(), e.getMessage());
         }
-        return new ConfigFile(
+        var file = new ConfigFile(
                 path, reader.values, reader.lists, reader.places, TrustReport.digest(bytes));
+        reader.misplaced.forEach(key -> new IgnoredProtection(file).check(key.meant(), key.value(),
+                path + ", line " + key.place().line() + ": unknown key " + key.place().key()));
+        return file;
     }
 
     private byte[] bytes() {
@@ -92,7 +100,7 @@ final class FileReader {
             } else if (flag.isPresent()) {
                 set(flag.get(), new Place(entry.line(), key), entry.value());
             } else {
-                warnOfUnknown(new Place(entry.line(), key));
+                warnOfUnknown(new Place(entry.line(), key), entry.value());
             }
         }
     }
@@ -107,7 +115,7 @@ final class FileReader {
         }
     }
 
-    private void warnOfUnknown(Place place) {
+    private void warnOfUnknown(Place place, Node value) {
         // Unlike the other TLS files, revocation lists are outside the sections.
         String meant = place.key()
                 .replaceFirst("^(client|peer)-transport-security\\..*crl.*", "$1-crl-file");
@@ -123,8 +131,19 @@ final class FileReader {
         List<Object> fields = new ArrayList<>(warning.fields());
         if (!known.isEmpty()) {
             fields.addAll(List.of("did-you-mean", known));
+            FileKeys.flag(known).ifPresent(flag ->
+                    misplaced.add(new UnknownKey(place, flag, describe(value))));
         }
         notices.add(new Notice(warning.level(), warning.message(), fields));
+    }
+
+    /// Empty for a key without a value.
+    private static String describe(Node value) {
+        return switch (value) {
+            case Node.Scalar scalar -> scalar.kind() == Node.Kind.EMPTY ? "" : scalar.text();
+            case Node.Items list when list.items().isEmpty() -> "";
+            default -> "several values";
+        };
     }
 
     private Notice warning(String message, Place place) {

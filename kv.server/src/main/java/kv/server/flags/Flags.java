@@ -145,6 +145,7 @@ public final class Flags {
         notices.addAll(EnvironmentReader.ignoredPasswords(environment, !file.isEmpty()));
         if (!file.isEmpty()) {
             ConfigFile settings = FileReader.read(file, notices);
+            new IgnoredProtection(settings).check(given, environment);
             Request.Run run = runFromFile(settings, notices, schemes);
             return new Request.Run(run.config(), run.notices(),
                     IgnoredDirectory.find(settings, given, environment),

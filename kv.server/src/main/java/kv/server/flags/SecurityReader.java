@@ -43,6 +43,7 @@ final class SecurityReader {
                         !values.flag("peer-skip-client-san-verification"),
                         values.flag("peer-auto-tls")),
                 console(client, protocols),
+                values.flag("peer-client-cert-auth"),
                 (int) Math.min(Integer.MAX_VALUE, values.number("self-signed-cert-validity")),
                 provider());
     }
@@ -57,6 +58,7 @@ final class SecurityReader {
     }
 
     /// The console has the settings of the client ports, unless it has its own certificate or CA.
+    /// The revocation list of the client ports applies in any case.
     private PortSecurity console(PortSecurity client, TlsProtocols protocols) {
         boolean ownCertificate =
                 file("admin-cert-file").isPresent() || file("admin-key-file").isPresent();
@@ -65,7 +67,7 @@ final class SecurityReader {
         }
         String prefix = ownCertificate ? "admin-" : "";
         TlsSettings own = new TlsSettings(file(prefix + "cert-file"), file(prefix + "key-file"),
-                file("admin-trusted-ca-file"), Optional.empty(), Set.of(), Set.of(), false,
+                file("admin-trusted-ca-file"), client.server().revoked(), Set.of(), Set.of(), false,
                 protocols);
         return new PortSecurity(own, own, own.authorities().isPresent(), false, false);
     }

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ import kv.transport.tls.TlsProvider;
 import kv.transport.tls.TlsSettings;
 import kv.transport.tls.file.BadTlsFile;
 import kv.transport.tls.file.OwnCertificate;
+import kv.transport.tls.file.RevokedCertificates;
 
 /// Loads the certificates that the configured URLs need, and gives each port its TLS settings.
 /// Confined to the main thread, except where noted.
@@ -41,6 +43,7 @@ public final class TlsPorts implements AutoCloseable {
     private static final Log LOG = Log.of(TlsPorts.class);
 
     private final ServerConfig config;
+    private final Function<String, RevokedCertificates> earlier;
     private final PortSecurity clients;
     private final PortSecurity peers;
     private final Optional<TlsContext> client;
@@ -48,9 +51,18 @@ public final class TlsPorts implements AutoCloseable {
     private final List<TlsContext> opened = new CopyOnWriteArrayList<>();
     private TlsContext toPeers;
 
+    /// For a process without a history of revocations.
+    ///
     /// @throws RefusedStart if a certificate is missing or cannot be used
     public TlsPorts(ServerConfig config) {
+        this(config, port -> RevokedCertificates.NONE);
+    }
+
+    /// @param earlier returns what earlier lists of the `client` or `peer` port have revoked
+    /// @throws RefusedStart if a certificate is missing or cannot be used
+    public TlsPorts(ServerConfig config, Function<String, RevokedCertificates> earlier) {
         this.config = config;
+        this.earlier = earlier;
         List<URI> clientUrls = Stream.concat(config.listen().client().stream(),
                 config.listen().clientHttp().stream()).toList();
         clients = certified("client", config.security().client(), Stream.concat(
@@ -66,8 +78,8 @@ public final class TlsPorts implements AutoCloseable {
                 .map(url -> "cannot listen on TLS for " + Url.of(url).authority()
                         + ": KeyFile and CertFile are not presented (--peer-cert-file,"
                         + " --peer-key-file)"));
-        client.ifPresent(opened::add);
-        peer.ifPresent(opened::add);
+        client.ifPresent(context -> kept(context, TrustReport.CLIENT));
+        peer.ifPresent(context -> kept(context, TrustReport.PEER));
         if (client.isPresent() && !clients.caller().certificate()
                 .equals(clients.server().certificate())) {
             toClientPorts(); // etcd opens connections with this certificate, kvd only verifies it
@@ -222,7 +234,8 @@ public final class TlsPorts implements AutoCloseable {
     public synchronized TlsContext toPeers() {
         if (toPeers == null) {
             try {
-                toPeers = kept(TlsContext.forMember(peers.caller(), provider(config)));
+                toPeers = kept(
+                        TlsContext.forMember(peers.caller(), provider(config)), TrustReport.PEER);
             } catch (BadTlsFile e) {
                 throw unusable(e);
             }
@@ -242,6 +255,11 @@ public final class TlsPorts implements AutoCloseable {
         } catch (BadTlsFile e) {
             throw unusable(e);
         }
+    }
+
+    private TlsContext kept(TlsContext context, String port) {
+        context.refuseAlso(() -> earlier.apply(port));
+        return kept(context);
     }
 
     private TlsContext kept(TlsContext context) {
@@ -309,11 +327,10 @@ public final class TlsPorts implements AutoCloseable {
                     fixtures(config, kind),
                     urls.stream().map(TlsPorts::host).distinct().toList(),
                     config.security().ownCertificateYears()), asked.server().protocols());
-            if (asked.asksCallers()) {
-                LOG.warn("clients need no certificate, because " + option + " is set and no"
-                        + " certificate is named", kind + "-urls", urls);
-            }
-            return new PortSecurity(own, own, false, false, true);
+            TlsSettings server = !asked.asksCallers() ? own : new TlsSettings(own.certificate(),
+                    own.key(), asked.server().authorities(), asked.server().revoked(),
+                    asked.server().names(), asked.server().hosts(), false, own.protocols());
+            return new PortSecurity(server, own, asked.asksCallers(), false, true);
         } catch (IOException e) {
             throw RefusedStart.because("cannot make a certificate for " + option, e);
         }

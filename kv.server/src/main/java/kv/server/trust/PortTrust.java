@@ -54,7 +54,7 @@ public final class PortTrust {
     }
 
     private synchronized Revocations revocations() {
-        Set<BigInteger> serials = context.revokedSerials();
+        Set<BigInteger> serials = context.revoked().serials();
         if (!serials.equals(describedSerials)) {
             revocations = Revocations.of(revocationFile(), serials);
         }

@@ -5,44 +5,55 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kv.member.log.Log;
 import kv.store.file.BrokenStore;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreFile;
+import kv.transport.tls.file.RevokedCertificates;
+import kv.transport.tls.file.RevokedCertificates.Issuer;
 
-/// The file `member/revocations`. Each line has the name of a port and a serial number in
-/// hexadecimal. The file only serves warnings, so no fault of the file stops a member. One thread
-/// at a time.
+/// The file `member/revocations`. Each line is `NAME:KEY PORT SERIAL`, with the digests of an
+/// [Issuer] and a serial number in hexadecimal. Releases up to 0.10 wrote only `PORT SERIAL`, and
+/// find that at the end of a longer line. The present lists apply without the file, so no fault of
+/// the file stops a member. One thread at a time.
 record RevocationFile(FileAccess files, Path path) {
 
     private static final Log LOG = Log.of(RevocationFile.class);
-    private static final Pattern LINE = Pattern.compile("(client|peer) (-?[0-9a-f]{1,256})\n");
+    private static final Pattern LINE = Pattern.compile("(?:(?<name>[0-9a-f]{24}):"
+            + "(?<key>[0-9a-f]{24}|) )?(?<port>client|peer) (?<serial>-?[0-9a-f]{1,256})\n");
     /// Enough for 300,000 serial numbers of the longest valid size.
-    private static final int MAX_BYTES = 16 << 20;
+    private static final int MAX_BYTES = 32 << 20;
 
-    /// Reads the serial numbers by port, and skips damaged lines.
-    Map<String, Set<BigInteger>> read() {
-        Map<String, Set<BigInteger>> serials = new TreeMap<>();
+    /// @param byPort the certificates of the intact lines
+    record Content(Map<String, RevokedCertificates> byPort, boolean hasDamagedLines) {
+    }
+
+    Content read() {
+        Map<String, Map<Issuer, Set<BigInteger>>> found = new TreeMap<>();
         String text = readText();
         int validChars = 0;
         Matcher line = LINE.matcher(text);
         while (line.find()) {
-            serials.computeIfAbsent(line.group(1), port -> new HashSet<>())
-                    .add(new BigInteger(line.group(2), 16));
+            Issuer issuer = line.group("name") == null
+                    ? Issuer.UNKNOWN : new Issuer(line.group("name"), line.group("key"));
+            found.computeIfAbsent(line.group("port"), port -> new HashMap<>())
+                    .computeIfAbsent(issuer, absent -> new HashSet<>())
+                    .add(new BigInteger(line.group("serial"), 16));
             validChars += line.group().length();
         }
         if (validChars < text.length()) {
             warnOfDamage("some lines are damaged");
-            write(serials);
         }
-        return serials;
+        Map<String, RevokedCertificates> byPort = new TreeMap<>();
+        found.forEach((port, serials) -> byPort.put(port, RevokedCertificates.of(serials)));
+        return new Content(byPort, validChars < text.length());
     }
 
     private String readText() {
@@ -68,13 +79,14 @@ record RevocationFile(FileAccess files, Path path) {
     /// Replaces the file.
     ///
     /// @return false after a failure, which is logged
-    boolean write(Map<String, Set<BigInteger>> serials) {
+    boolean write(Map<String, RevokedCertificates> byPort) {
         var text = new StringBuilder();
-        for (Map.Entry<String, Set<BigInteger>> port : serials.entrySet()) {
-            for (BigInteger serial : new TreeSet<>(port.getValue())) {
-                text.append(port.getKey()).append(' ').append(serial.toString(16)).append('\n');
-            }
-        }
+        byPort.forEach((port, revoked) -> revoked.byIssuer().forEach((issuer, serials) -> {
+            String start = issuer.equals(Issuer.UNKNOWN)
+                    ? port : issuer.name() + ":" + issuer.key() + " " + port;
+            serials.stream().sorted().forEach(serial ->
+                    text.append(start).append(' ').append(serial.toString(16)).append('\n'));
+        }));
         try {
             files.replaceText(path, text.toString());
             return true;

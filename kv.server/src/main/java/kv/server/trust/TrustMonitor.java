@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import kv.api.events.EventKind;
@@ -16,8 +15,7 @@ import kv.api.report.TrustReport.LostRevocations;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.call.local.LocalCall;
 import kv.server.flags.ConfigSource;
-import kv.store.file.DataDirectory;
-import kv.store.file.FileAccess;
+import kv.transport.tls.file.RevokedCertificates;
 
 /// Serves the calls and metrics on whom a member admits, and passes each new revocation list to
 /// the [RevocationHistory]. Any thread. This object's lock guards the history; reports and metrics
@@ -38,12 +36,12 @@ public final class TrustMonitor implements AutoCloseable {
 
     /// @param ports the client and peer ports, if they have TLS
     /// @param events records an event with its detail
-    public TrustMonitor(FileAccess files, Path dataDirectory, Optional<ConfigSource> configFile,
+    public TrustMonitor(RevocationHistory history, Optional<ConfigSource> configFile,
             List<PortTrust> ports, BiConsumer<EventKind, String> events) {
         this.configFile = configFile;
         this.ports = new CopyOnWriteArrayList<>(ports);
-        Path saved = DataDirectory.revocations(dataDirectory);
-        history = new RevocationHistory(new RevocationFile(files, saved), events);
+        this.history = history;
+        history.reportTo(events);
     }
 
     /// Compares the lists with those of earlier runs, and begins to follow their changes.
@@ -62,8 +60,9 @@ public final class TrustMonitor implements AutoCloseable {
         }
     }
 
-    /// Adds the console's port, which opens after the others, to the report.
+    /// Adds the console's port, which opens after the others and shares the client port's history.
     public void addConsole(PortTrust console) {
+        console.context().refuseAlso(() -> history.revoked(TrustReport.CLIENT));
         ports.add(console);
     }
 
@@ -80,11 +79,11 @@ public final class TrustMonitor implements AutoCloseable {
         }
         for (PortTrust port : ports) {
             if (port.name().equals(name)) {
-                history.onList(name, port.revocationFile(), port.context().revokedSerials());
+                history.onList(name, port.revocationFile(), port.context().revoked());
                 return;
             }
         }
-        history.onList(name, "", Set.of());
+        history.onList(name, "", RevokedCertificates.NONE);
     }
 
     private synchronized List<LostRevocations> accept() {

@@ -232,8 +232,20 @@ class ConfigFileTest {
     void aRevocationListInASectionGetsTheKeyOfItsPort() {
         for (String port : List.of("client", "peer")) {
             String content = port + "-transport-security:\n  crl-file: crl.pem\n";
+            assertTrue(assertThrows(RefusedStart.class,
+                    () -> run(content.getBytes(StandardCharsets.UTF_8)))
+                    .nextStep().orElseThrow().startsWith("set " + port + "-crl-file in "));
+        }
+    }
+
+    @Test
+    void aMisplacedDemandIsRefusedUnlessItIsOffOrMet() {
+        String demand = "client-cert-auth: true\n";
+        assertThrows(RefusedStart.class, () -> run(demand.getBytes(StandardCharsets.UTF_8)));
+        for (String content : List.of("client-cert-auth: false",
+                demand + "client-transport-security:\n  trusted-ca-file: ca.pem")) {
             assertTrue(run(content.getBytes(StandardCharsets.UTF_8)).notices().stream()
-                    .anyMatch(notice -> notice.fields().contains(port + "-crl-file")));
+                    .anyMatch(notice -> notice.fields().contains("did-you-mean")), content);
         }
     }
 }

@@ -37,6 +37,16 @@ class RootPasswordFlagTest {
     }
 
     @Test
+    void refusesAProtectionThatTheConfigurationFileWouldDrop() throws IOException {
+        String config = Files.writeString(folder.resolve("kvd.yml"), "name: m1").toString();
+        assertEquals("ETCD_ROOT_PASSWORD_FILE is ignored beside a configuration file",
+                assertThrows(RefusedStart.class, () -> run(Map.of(
+                        "ETCD_CONFIG_FILE", config, "ETCD_ROOT_PASSWORD_FILE", "a"))).reason());
+        assertThrows(RefusedStart.class, () ->
+                Flags.read(List.of("--config-file", config, "--client-cert-auth"), Map.of()));
+    }
+
+    @Test
     void describesWhitespaceAndKeepsItInThePassword() throws IOException {
         Map<String, String> descriptions = Map.of("a b", "", "a\n", "ends with a line break",
                 "a\u00a0", "ends with a blank", "a\u200b", "ends with an invisible character",

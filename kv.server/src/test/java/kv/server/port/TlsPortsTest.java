@@ -55,8 +55,8 @@ class TlsPortsTest {
     }
 
     @Test
-    void asksForNoClientCertificatesWithAGeneratedOne() {
-        TlsPorts ports = new TlsPorts(config("--auto-tls", "--client-cert-auth"));
+    void asksForNoClientCertificatesWithoutACa() {
+        TlsPorts ports = new TlsPorts(config("--auto-tls"));
         assertFalse(ports.client(URI.create(URL), false).orElseThrow().asksClients());
         assertTrue(ports.client(URI.create("http://127.0.0.1:1"), false).isEmpty());
     }

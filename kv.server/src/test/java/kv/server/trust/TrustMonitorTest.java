@@ -107,9 +107,10 @@ class TrustMonitorTest {
                 """.formatted(directory, scheme) + setting);
         List<String> flags = List.of("--config-file=" + directory.resolve("kvd.yml"));
         var run = (Flags.Request.Run) Flags.read(flags, Map.of());
-        ports = new TlsPorts(run.config());
-        monitor = new TrustMonitor(DiskFiles.INSTANCE, directory, run.source(), ports.trust(),
-                (kind, detail) -> events.add(kind));
+        var history = new RevocationHistory(DiskFiles.INSTANCE, directory);
+        ports = new TlsPorts(run.config(), history::revoked);
+        monitor = new TrustMonitor(
+                history, run.source(), ports.trust(), (kind, detail) -> events.add(kind));
         monitor.start(MetricRegistry.none());
     }
 
@@ -128,6 +129,80 @@ class TrustMonitorTest {
     private List<String> lostSerials() {
         return call(TrustReport.CALL).lostRevocations().stream()
                 .flatMap(loss -> loss.lost().serials().stream()).toList();
+    }
+
+    /// Whether the client port admits the member's own certificate.
+    private boolean admits() {
+        return ports.toClientPorts().refusalBy(ports.trust().getFirst().context()).isEmpty();
+    }
+
+    private void revokeCertificate() throws Exception {
+        write("ca.crl", authority.signRevocationList(
+                Map.of(certificate.getSerialNumber(), Instant.now())));
+    }
+
+    @Test
+    void aCertificateStaysRevokedUntilTheLossIsAccepted() throws Exception {
+        revokeCertificate();
+        restart();
+        revoke();
+        Polling.await("the loss is recorded", () -> !events.isEmpty());
+        assertFalse(admits());
+        restart("https", "");
+        assertFalse(admits());
+
+        call(TrustReport.ACCEPT_CALL);
+        assertTrue(admits());
+        restart();
+        assertTrue(admits());
+    }
+
+    @Test
+    void aNewAuthorityOfTheSameNameMayUseTheNumberAgain() throws Exception {
+        final CertificateAuthority next = authority;
+        authority = CertificateAuthority.create(new X500Principal("CN=ca"), TOMORROW);
+        write("ca.pem", CertificateAuthority.pem(authority.certificate()));
+        revokeCertificate();
+        restart();
+        write("ca.pem", CertificateAuthority.pem(next.certificate()));
+        restart();
+
+        authority = next;
+        revoke();
+        restart();
+        assertEquals(1, lostSerials().size());
+        assertTrue(admits());
+    }
+
+    /// As in a rotation by `kvd init`.
+    @Test
+    void theListOfTheNewestAuthoritySpeaksForItsPredecessor() throws Exception {
+        String old = CertificateAuthority.pem(authority.certificate());
+        authority = CertificateAuthority.create(new X500Principal("CN=next"), TOMORROW);
+        write("ca.pem", old + CertificateAuthority.pem(authority.certificate()));
+        revokeCertificate();
+        restart();
+        revoke();
+        restart();
+        assertFalse(admits());
+    }
+
+    @Test
+    void aNumberWithoutIssuerOnlyWarnsUntilAListHasItAgain() throws Exception {
+        String line = "client " + certificate.getSerialNumber().toString(16) + "\n";
+        write("member/revocations", line + "peer 7\n");
+        revoke();
+        restart();
+        assertEquals(2, lostSerials().size());
+        assertTrue(admits());
+
+        revokeCertificate();
+        restart();
+        restart("https", "");
+        assertFalse(admits());
+        String saved = Files.readString(directory.resolve("member/revocations"));
+        assertEquals(" " + line + "peer 7\n", saved.replaceFirst("\\w+:\\w+", ""),
+                "0.10 finds its lines at the ends");
     }
 
     @Test

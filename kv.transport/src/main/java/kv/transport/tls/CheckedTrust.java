@@ -36,6 +36,7 @@ final class CheckedTrust extends X509ExtendedTrustManager {
 
     private final TlsSettings settings;
     private final TlsContent content;
+    private final RevocationWatch revocations;
     private final Optional<TrustedAuthorities> authorities;
     private final InstantSource clock;
     private final AtomicReference<Instant> firstExpiry = new AtomicReference<>(Instant.MAX);
@@ -47,7 +48,9 @@ final class CheckedTrust extends X509ExtendedTrustManager {
                 "this system (SSL_CERT_FILE, SSL_CERT_DIR, /etc/ssl/certs)");
     }
 
-    CheckedTrust(TlsSettings settings, TlsContent content, InstantSource clock) {
+    CheckedTrust(TlsSettings settings, TlsContent content, RevocationWatch revocations,
+            InstantSource clock) {
+        this.revocations = revocations;
         this.settings = settings;
         this.content = content;
         this.authorities = settings.authorities()
@@ -107,21 +110,11 @@ final class CheckedTrust extends X509ExtendedTrustManager {
         }
     }
 
-    private void checkNotRevoked(X509Certificate... chain) throws CertificateRefusal {
-        for (X509Certificate certificate : chain) {
-            if (content.revokedSerials().contains(certificate.getSerialNumber())) {
-                throw new CertificateRefusal(chain[0], "certificate serial "
-                        + certificate.getSerialNumber().toString(16) + " revoked in "
-                        + settings.revoked().orElseThrow());
-            }
-        }
-    }
-
     /// As in etcd, a handshake applies the revocation list only to clients.
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType)
             throws CertificateRefusal {
-        checkNotRevoked(chain);
+        revocations.requireNotRevoked(chain);
         check(CertificatePurpose.CLIENT, chain);
     }
 

@@ -8,6 +8,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Optional;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import kv.transport.tls.file.Certificates;
 
@@ -60,9 +61,12 @@ public final class TlsConnections {
 
     /// The certificates that the peer has presented; none if they are not known.
     static X509Certificate[] chain(Channel channel) {
+        return chain(channel.pipeline().get(SslHandler.class).engine());
+    }
+
+    static X509Certificate[] chain(SSLEngine engine) {
         try {
-            Certificate[] presented = channel.pipeline().get(SslHandler.class).engine()
-                    .getSession().getPeerCertificates();
+            Certificate[] presented = engine.getSession().getPeerCertificates();
             return Arrays.copyOf(presented, presented.length, X509Certificate[].class);
         } catch (SSLPeerUnverifiedException e) {
             return new X509Certificate[0];

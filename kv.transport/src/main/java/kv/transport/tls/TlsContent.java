@@ -1,21 +1,20 @@
 package kv.transport.tls;
 
-import java.math.BigInteger;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import kv.transport.tls.chain.ChainRules;
+import kv.transport.tls.file.RevokedCertificates;
 import kv.transport.tls.file.TlsIdentity;
 
 /// The parsed content of the TLS files of a server or a client.
 ///
 /// @param identity our certificate and key; empty if none is configured
 /// @param authorities the trusted CA certificates; empty to use those of the system
-/// @param revokedSerials the serial numbers of revoked certificates
+/// @param revoked the certificates in the revocation list
 record TlsContent(Optional<TlsIdentity> identity, List<X509Certificate> authorities,
-        Set<BigInteger> revokedSerials) {
+        RevokedCertificates revoked) {
 
     /// Our certificate and its issuers; empty if none is configured.
     List<X509Certificate> chain() {

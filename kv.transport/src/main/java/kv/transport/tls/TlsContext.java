@@ -2,7 +2,6 @@ package kv.transport.tls;
 
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
-import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -10,9 +9,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -20,6 +19,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import kv.net.RefusalLog;
 import kv.transport.tls.file.BadTlsFile;
+import kv.transport.tls.file.RevokedCertificates;
 
 /// Creates the TLS handler of each new connection from the current content of the files. A replaced
 /// file takes effect within a second, and older sessions cannot be resumed. If a new file cannot be
@@ -38,7 +38,7 @@ public final class TlsContext {
     private final InstantSource clock;
     private final TlsProvider provider;
     private final TlsFiles files;
-    private final Optional<RevocationWatch> revocations;
+    private final RevocationWatch revocations;
     private final RefusalLog refusals = new RefusalLog(HandshakeCheck.LOG);
     /// The number of the reading that is in use.
     private long seen;
@@ -55,8 +55,7 @@ public final class TlsContext {
         this.clock = clock;
         this.provider = provider;
         files = new TlsFiles(settings);
-        revocations = settings.revoked()
-                .map(file -> new RevocationWatch(file, files.revocationList()));
+        revocations = new RevocationWatch(settings.revoked(), files);
         use(files.latest().content());
         if (!server) {
             expectCertificates();
@@ -111,7 +110,7 @@ public final class TlsContext {
 
     /// Creates new contexts, with their own sessions and ticket keys.
     private void endSessions() {
-        trust = new CheckedTrust(settings, content, clock);
+        trust = new CheckedTrust(settings, content, revocations, clock);
         TrustManager judge = settings.trustsAnybody() ? new TrustAll() : trust;
         boolean hadFallenBack = context != null && boring.isEmpty();
         boring.ifPresent(BoringTls::close);
@@ -163,16 +162,23 @@ public final class TlsContext {
                 files.lacksEarlierAuthority(content), files.latest().failures());
     }
 
-    /// The serial numbers of the revocation list in use; empty without a list. The result is the
-    /// same immutable object until the list is read again.
-    public Set<BigInteger> revokedSerials() {
-        return files.revocationList().latest().content();
+    /// The revocation list in use; empty without a list. The result is the same object until the
+    /// list is read again.
+    public RevokedCertificates revoked() {
+        return revocations.list();
     }
 
-    /// Sets the action that runs whenever [#revokedSerials] may have changed. The action runs on
-    /// the thread that has read the file, and may block.
+    /// Sets the action that runs whenever [#revoked] may have changed. The action runs on the
+    /// thread that has read the file, and may block.
     public void setRevocationListener(Runnable listener) {
-        revocations.ifPresent(watch -> watch.setListener(listener));
+        revocations.setListener(listener);
+    }
+
+    /// Also refuses the certificates of earlier revocation lists. Call it before any connection.
+    ///
+    /// @param earlier is asked at each handshake, and must not block
+    public void refuseAlso(Supplier<RevokedCertificates> earlier) {
+        revocations.setEarlier(earlier);
     }
 
     TlsProvider provider() {
@@ -220,8 +226,7 @@ public final class TlsContext {
     ///
     /// @return the connection; fails if the list names such a certificate already
     public CompletableFuture<Channel> closeWhenRevoked(Channel connection) {
-        return revocations.map(watch -> watch.add(connection))
-                .orElseGet(() -> CompletableFuture.completedFuture(connection));
+        return revocations.add(connection);
     }
 
     /// The common name of the certificate in use; empty if there is none.
@@ -254,7 +259,7 @@ public final class TlsContext {
             return Optional.empty();
         }
         try {
-            var judge = new CheckedTrust(other.settings, other.content(), clock);
+            var judge = new CheckedTrust(other.settings, other.content(), other.revocations, clock);
             if (server) {
                 judge.checkServerTrusted(chain, "UNKNOWN");
             } else {
@@ -285,13 +290,15 @@ public final class TlsContext {
                 .orElseGet(() -> JavaTls.handler(engine(java, asksClients, applicationProtocols)));
     }
 
-    /// Creates the server side of a TLS connection, for servers that do not use Netty.
+    /// Creates the server side of a TLS connection, for servers that do not use Netty. It is closed
+    /// when the client's certificate is revoked.
     ///
     /// @param asksClients whether a client must present a certificate
     /// @param applicationProtocols protocols offered by ALPN, the preferred one first. If the
     ///        client supports none of them, the connection continues without an ALPN protocol.
     public SSLEngine engine(boolean asksClients, List<String> applicationProtocols) {
-        return engine(current(), asksClients, applicationProtocols);
+        Supplier<SSLEngine> create = () -> engine(current(), asksClients, applicationProtocols);
+        return asksClients ? revocations.add(create) : create.get();
     }
 
     private SSLEngine engine(

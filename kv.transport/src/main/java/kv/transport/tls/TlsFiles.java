@@ -1,8 +1,6 @@
 package kv.transport.tls;
 
-import java.math.BigInteger;
 import java.security.cert.X509Certificate;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kv.transport.tls.file.BadTlsFile;
 import kv.transport.tls.file.Certificates;
+import kv.transport.tls.file.RevokedCertificates;
 import kv.transport.tls.file.TlsFile;
 import kv.transport.tls.file.TlsIdentity;
 import kv.transport.tls.file.WatchedFiles;
@@ -23,12 +22,12 @@ final class TlsFiles {
 
     private final WatchedFiles<Optional<TlsIdentity>> identity;
     private final WatchedFiles<List<X509Certificate>> authorities;
-    private final WatchedFiles<Set<BigInteger>> revoked;
+    private final WatchedFiles<RevokedCertificates> revoked;
     private final Set<X509Certificate> everTrusted = ConcurrentHashMap.newKeySet();
 
     /// The latest read results of the identity, the authorities and the revocation list.
     record LatestReads(Version<Optional<TlsIdentity>> identity,
-            Version<List<X509Certificate>> authorities, Version<Set<BigInteger>> revoked) {
+            Version<List<X509Certificate>> authorities, Version<RevokedCertificates> revoked) {
 
         TlsContent content() {
             return new TlsContent(identity.content(), authorities.content(), revoked.content());
@@ -52,11 +51,14 @@ final class TlsFiles {
         identity = watch(() -> identity(settings),
                 Stream.concat(settings.certificate().stream(), settings.key().stream()));
         authorities = watch(() -> authorities(settings), settings.authorities().stream());
-        revoked = watch(() -> revoked(settings), settings.revoked().stream());
-        var first = new TlsContent(identity(settings), authorities(settings), revoked(settings));
+        revoked = watch(() -> revoked(settings, authorities.latest().content()),
+                settings.revoked().stream());
+        Optional<TlsIdentity> own = identity(settings);
+        List<X509Certificate> trusted = authorities(settings);
+        var first = new TlsContent(own, trusted, revoked(settings, trusted));
         identity.start(first.identity());
         authorities.start(first.authorities());
-        revoked.start(first.revokedSerials());
+        revoked.start(first.revoked());
     }
 
     private static <T> WatchedFiles<T> watch(Callable<T> reader, Stream<TlsFile> files) {
@@ -68,9 +70,10 @@ final class TlsFiles {
                 : Certificates.read(settings.authorities().get());
     }
 
-    private static Set<BigInteger> revoked(TlsSettings settings) throws BadTlsFile {
-        return settings.revoked().isEmpty() ? Set.of()
-                : Collections.unmodifiableSet(Certificates.revoked(settings.revoked().get()));
+    private static RevokedCertificates revoked(TlsSettings settings, List<X509Certificate> trusted)
+            throws BadTlsFile {
+        return settings.revoked().isEmpty() ? RevokedCertificates.NONE
+                : RevokedCertificates.read(settings.revoked().get(), trusted);
     }
 
     private static Optional<TlsIdentity> identity(TlsSettings settings) throws BadTlsFile {
@@ -100,7 +103,7 @@ final class TlsFiles {
         return !content.authorities().containsAll(everTrusted);
     }
 
-    WatchedFiles<Set<BigInteger>> revocationList() {
+    WatchedFiles<RevokedCertificates> revocationList() {
         return revoked;
     }
 

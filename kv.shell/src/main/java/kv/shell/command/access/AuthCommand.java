@@ -98,8 +98,8 @@ public final class AuthCommand {
         return 0;
     }
 
-    @Command(name = TrustReport.ACCEPT_CALL, description = "Ends the warning that certificates have"
-            + " disappeared from a revocation list (CRL). They stay unrevoked.")
+    @Command(name = TrustReport.ACCEPT_CALL, description = "Admits the certificates again that have"
+            + " disappeared from a revocation list (CRL), and ends the warning.")
     int acceptLostRevocations() {
         MemberAnswers<TrustReport> answers = kvsh.connection().atMembers(calls -> calls.askAll(
                 TrustReport.ACCEPT_CALL, MemberCalls.NO_REQUEST, TrustReport.class,
@@ -109,8 +109,8 @@ public final class AuthCommand {
         }
         answers.missingAnswers().forEach(kvsh.err()::println);
         if (!answers.missingAnswers().stream().allMatch(MissingAnswer::isUnsupported)) {
-            throw new CommandFailure(
-                    ExitCode.ERROR, "these members may still warn; repeat the command later");
+            throw new CommandFailure(ExitCode.ERROR,
+                    "these members may still refuse them; repeat the command later");
         }
         return 0;
     }

@@ -51,24 +51,37 @@ public final class Certificates {
         return CertificateParser.parse(encoded);
     }
 
-    /// Reads the serial numbers of the revoked certificates from revocation lists (CRL), in PEM or
-    /// DER. Nothing is skipped, because a list that is missed admits its certificates.
+    /// Reads the serial numbers of the revoked certificates from revocation lists (CRL).
     ///
     /// @throws BadTlsFile if the file has anything but complete lists
     public static Set<BigInteger> revoked(TlsFile file) throws BadTlsFile {
+        return RevokedCertificates.read(file, List.of()).serials();
+    }
+
+    static Set<BigInteger> serials(X509CRL list) {
         Set<BigInteger> serials = new HashSet<>();
-        try {
-            for (Pem part : Pem.readWhole(file)) {
-                addRevoked(part.bytes(), serials);
-            }
-        } catch (CRLException e) {
-            throw new BadTlsFile(file, "not a certificate revocation list: " + e.getMessage());
+        if (list.getRevokedCertificates() != null) {
+            list.getRevokedCertificates().forEach(entry -> serials.add(entry.getSerialNumber()));
         }
         return serials;
     }
 
+    /// Reads lists in PEM or DER. Nothing is skipped, because a list that is missed admits its
+    /// certificates.
+    static List<X509CRL> revocationLists(TlsFile file) throws BadTlsFile {
+        List<X509CRL> found = new ArrayList<>();
+        try {
+            for (Pem part : Pem.readWhole(file)) {
+                addLists(part.bytes(), found);
+            }
+        } catch (CRLException e) {
+            throw new BadTlsFile(file, "not a certificate revocation list: " + e.getMessage());
+        }
+        return found;
+    }
+
     /// Reads one list in DER after the other. Only white space may follow the last.
-    private static void addRevoked(byte[] lists, Set<BigInteger> serials) throws CRLException {
+    private static void addLists(byte[] lists, List<X509CRL> found) throws CRLException {
         int end = new String(lists, StandardCharsets.ISO_8859_1).stripTrailing().length();
         var in = new ByteArrayInputStream(lists);
         do {
@@ -76,11 +89,7 @@ public final class Certificates {
             if (in.available() == 0 || lists[lists.length - in.available()] != DER_SEQUENCE) {
                 throw new CRLException("neither DER nor a complete PEM block");
             }
-            var list = (X509CRL) CertificateParser.javaFactory().generateCRL(in);
-            if (list.getRevokedCertificates() != null) {
-                list.getRevokedCertificates()
-                        .forEach(entry -> serials.add(entry.getSerialNumber()));
-            }
+            found.add((X509CRL) CertificateParser.javaFactory().generateCRL(in));
         } while (lists.length - in.available() < end);
     }
 

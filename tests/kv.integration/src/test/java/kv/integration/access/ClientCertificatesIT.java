@@ -1,14 +1,23 @@
 package kv.integration.access;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import kv.harness.Await;
 import kv.harness.CommandResult;
 import kv.harness.ExternalCommand;
 import kv.harness.LinkedImage;
@@ -21,6 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Watches, joins and snapshots at a member that demands certificates and has a revocation list.
 @Tag("long")
@@ -97,6 +108,78 @@ class ClientCertificatesIT {
             good.awaitLine("secret");
             assertFalse(leaked.log().contains("secret"));
         }
+    }
+
+    private ExternalCommand curl(String user, Object url) {
+        return ExternalCommand.of("curl", "-sfN", "--noproxy", "*", "-m", "60")
+                .with(tlsFlags("--", user), url);
+    }
+
+    @Test
+    void everyPortRefusesARevokedCertificateAfterAnOlderListIsBack() throws IOException {
+        Files.copy(folder.resolve("crl"), folder.resolve("older"));
+        revoke();
+        member.with("--peer-trusted-ca-file", folder.resolve("ca.pem"), "--peer-crl-file",
+                folder.resolve("crl"), "--listen-admin-urls=https://127.0.0.1:0",
+                "--admin-trusted-ca-file", folder.resolve("ca.pem")).start();
+        assertLeakedIsAdmitted(false);
+        Files.move(folder.resolve("older"), folder.resolve("crl"), StandardCopyOption.ATOMIC_MOVE);
+        member.process().awaitLine("revocations have disappeared");
+        assertLeakedIsAdmitted(false);
+        member.stop();
+        member.start();
+        assertLeakedIsAdmitted(false);
+
+        curl("good", member.clientUrl() + "/kvd/accept-lost-revocations")
+                .succeed("-H", "Content-Type: application/json", "-d", "{}");
+        assertLeakedIsAdmitted(true);
+    }
+
+    private void assertLeakedIsAdmitted(boolean expected) throws IOException {
+        for (Object url : List.of(member.clientUrl() + "/version", member.peerUrl() + "/version",
+                member.consoleUrl())) {
+            curl("good", url).succeed();
+            assertEquals(expected, curl("leaked", url).run().exitCode() == 0, url.toString());
+        }
+    }
+
+    /// The console presents the user's certificate, because the test's client trusts no other.
+    @ParameterizedTest
+    @ValueSource(strings = {"good", "leaked"})
+    void aRevocationEndsOnlyItsOwnConnectionsToTheConsole(String name) throws Exception {
+        var user = new PemCertificate(folder.resolve(name + ".pem"), PemCertificate.Algorithm.EC);
+        member.start("--listen-admin-urls=https://127.0.0.1:0", "--admin-cert-file", user.file(),
+                "--admin-key-file", user.keyFile(),
+                "--admin-trusted-ca-file", folder.resolve("ca.pem"));
+        URI url = member.consoleUrl();
+        try (Socket socket =
+                user.sslContext().getSocketFactory().createSocket(url.getHost(), url.getPort())) {
+            assertTrue(isAnswered(socket));
+            revoke();
+            Await.until("the list is in use", () -> curl("leaked", url).run().exitCode() != 0);
+            assertEquals(name.equals("good"), isAnswered(socket));
+        }
+    }
+
+    private static boolean isAnswered(Socket socket) {
+        try {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream().write(("HEAD / HTTP/1.1\r\nHost: 127.0.0.1:" + socket.getPort()
+                    + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            return new BufferedReader(new InputStreamReader(socket.getInputStream(),
+                    StandardCharsets.US_ASCII)).lines().anyMatch(String::isEmpty);
+        } catch (IOException | UncheckedIOException closed) {
+            return false;
+        }
+    }
+
+    @Test
+    void aGeneratedCertificateDoesNotEndTheDemand() throws IOException {
+        member.start("--cert-file=", "--key-file=", "--auto-tls", "--client-cert-auth");
+        String url = member.clientUrl() + "/version";
+        curl("good", url).succeed("-k");
+        assertNotEquals(0, curl("foreign", url).run("-k").exitCode());
+        assertNotEquals(0, ExternalCommand.of("curl", "-sk", "--noproxy", "*").run(url).exitCode());
     }
 
     @Test

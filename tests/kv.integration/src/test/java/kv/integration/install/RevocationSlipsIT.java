@@ -72,7 +72,8 @@ class RevocationSlipsIT {
                 + " cp -r other/kvd-cluster/members/* etc").succeed();
         start(2);
         awaitStatus("m1/ca.crl); m2 lost 1 at the client port");
-        assertTrue(admits(2, "leaked"));
+        assertFalse(admits(1, "leaked"));
+        assertFalse(admits(2, "leaked"));
         assertEquals(1, metric(2, "lost_revocations"));
         members.get(2).awaitLine("revocations have disappeared");
         assertTrue(shell(KVSH + "events").succeed().contains("m2 lost revocations"));

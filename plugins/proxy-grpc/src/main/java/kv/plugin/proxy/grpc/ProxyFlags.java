@@ -108,6 +108,10 @@ final class ProxyFlags {
             throw new ProgramRefusal(
                     "selfSignedCertValidity is invalid,it should be greater than 0");
         }
+        if (!flags.text("client-crl-file").isEmpty() && flags.text("trusted-ca-file").isEmpty()) {
+            throw new ProgramRefusal("cannot enforce --client-crl-file without --trusted-ca-file;"
+                    + " name your CA there, or remove --client-crl-file");
+        }
         if (flags.isOn("experimental-serializable-ordering")
                 || !flags.text("experimental-leasing-prefix").isEmpty()) {
             throw new ProgramRefusal("--experimental-serializable-ordering and"
