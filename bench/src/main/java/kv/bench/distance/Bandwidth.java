@@ -23,7 +23,8 @@ final class Bandwidth {
     /// Queues bytes, and returns the [System#nanoTime()] at which the last of them has left.
     synchronized long carry(int sizeBytes) {
         long nowNs = System.nanoTime();
-        freeAtNs = nowNs + Math.max(0, freeAtNs - nowNs) + (long) (sizeBytes * 1e9 / bytesPerSecond);
+        long sendNs = (long) (sizeBytes * 1e9 / bytesPerSecond);
+        freeAtNs = nowNs + Math.max(0, freeAtNs - nowNs) + sendNs;
         carriedBytes += sizeBytes;
         return freeAtNs;
     }

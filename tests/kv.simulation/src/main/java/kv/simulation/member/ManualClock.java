@@ -6,7 +6,7 @@ import java.util.Queue;
 import kv.member.loop.Clock;
 
 /// A clock that only moves when the test advances it.
-final class ManualClock implements Clock {
+public final class ManualClock implements Clock {
 
     private static final long START_NS = 1_000_000_000L;
     private static final long NS_PER_MS = 1_000_000L;
@@ -17,7 +17,7 @@ final class ManualClock implements Clock {
     private record Timer(long dueNs, Runnable task) {
     }
 
-    void advance(long ns) {
+    public void advance(long ns) {
         nowNs += ns;
         while (!timers.isEmpty() && timers.peek().dueNs() <= nowNs) {
             timers.remove().task().run();

@@ -35,7 +35,7 @@ import kv.store.memory.MemberMemory;
 import kv.store.memory.MemoryPlan;
 
 /// A member in a simulated environment. The seed decides which of its loops runs next.
-final class SimulatedMember {
+public final class SimulatedMember {
 
     private static final int MAX_TURNS_TO_READY = 20_000;
     private static final long[] MAX_STEPS_MS = {20, 200};
@@ -55,7 +55,7 @@ final class SimulatedMember {
     private CompletableFuture<Void> ready;
 
     /// @param flags flags of the member, in addition to those that the simulation sets
-    SimulatedMember(long seed, String... flags) {
+    public SimulatedMember(long seed, String... flags) {
         random = new SplittableRandom(seed);
         maxStepNs = TimeUnit.MILLISECONDS.toNanos(
                 MAX_STEPS_MS[random.nextInt(MAX_STEPS_MS.length)]);
@@ -77,7 +77,7 @@ final class SimulatedMember {
     }
 
     /// Opens the member from its disk.
-    void start() throws Exception {
+    public void start() throws Exception {
         start(memory());
     }
 
@@ -97,7 +97,7 @@ final class SimulatedMember {
     }
 
     /// Opens the member from its disk, with this executor in place of the threads for reads.
-    void start(Executor reads) throws Exception {
+    public void start(Executor reads) throws Exception {
         start(memory(), Network.NONE, Map.of(), reads);
     }
 
@@ -155,7 +155,7 @@ final class SimulatedMember {
         unsavedBytes = sizeBytes;
     }
 
-    SimulatedDisk disk() {
+    public SimulatedDisk disk() {
         return disk;
     }
 
@@ -194,7 +194,7 @@ final class SimulatedMember {
     }
 
     /// Advances the clock without running any loop.
-    void rest(long ns) {
+    public void rest(long ns) {
         clock.advance(ns);
     }
 
@@ -204,7 +204,7 @@ final class SimulatedMember {
     }
 
     /// Runs turns until the member would serve clients.
-    void awaitReady() {
+    public void awaitReady() {
         for (int turn = 0; turn < MAX_TURNS_TO_READY && !isReady(); turn++) {
             turn();
         }
@@ -214,17 +214,17 @@ final class SimulatedMember {
     }
 
     /// The current time of the member's clock, which continues after a restart.
-    long nowNs() {
+    public long nowNs() {
         return clock.nowNs();
     }
 
     /// The member itself.
-    Member member() {
+    public Member member() {
         return member;
     }
 
     /// The services, as a client reaches them.
-    Services services() {
+    public Services services() {
         return member.services().guarded(CallOrigin.CLIENT);
     }
 

@@ -1,7 +1,7 @@
-package kv.simulation.member;
+package kv.simulation.shedding;
 
-import static kv.simulation.member.SlowDiskRun.NO_DEADLINE;
-import static kv.simulation.member.SlowDiskRun.READ_MS;
+import static kv.simulation.shedding.SlowDiskRun.NO_DEADLINE;
+import static kv.simulation.shedding.SlowDiskRun.READ_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,8 +16,8 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.member.call.TrackedCall;
 import kv.member.service.ReadLane;
 import kv.member.service.ReadLaneScheduler;
-import kv.simulation.member.SlowDiskRun.Outcome;
-import kv.simulation.member.SlowDiskRun.QueueFactory;
+import kv.simulation.shedding.SlowDiskRun.Outcome;
+import kv.simulation.shedding.SlowDiskRun.QueueFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

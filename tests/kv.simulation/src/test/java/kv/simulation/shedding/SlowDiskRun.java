@@ -1,4 +1,4 @@
-package kv.simulation.member;
+package kv.simulation.shedding;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -22,6 +22,8 @@ import kv.member.MemberLoops;
 import kv.member.call.TrackedCall;
 import kv.member.loop.Clock;
 import kv.member.service.ReadLane;
+import kv.simulation.member.ManualClock;
+import kv.simulation.member.SimulatedMember;
 import kv.simulation.world.ImpatientCall;
 import kv.simulation.world.SimulatedCall;
 
