@@ -42,8 +42,7 @@ final class LargeProposalWindow {
     /// When a proposal was last started, or the queue was last seen empty.
     private long lastStartNs;
     private long nextCheckNs = Long.MAX_VALUE;
-    /// How long proposals take from their start to their result, since the queue was last empty.
-    private final SustainedDuration resultTime = new SustainedDuration();
+    private final Pace pace = new Pace(new SustainedDuration(), new SustainedDuration());
     /// One proposal is timed after the other, so that a pause of the disk or a failover counts only
     /// once. Null between two measurements.
     private StartedProposal timed;
@@ -60,6 +59,22 @@ final class LargeProposalWindow {
 
     /// @param heldBytes what the window held when the proposal had entered it
     private record StartedProposal(PendingProposal proposal, long atNs, long heldBytes) {
+    }
+
+    /// The measurements since the queue was last empty.
+    ///
+    /// @param resultTime the time from a proposal's start to its result
+    /// @param kibTime that time for each KiB of the window, whose size changes
+    private record Pace(SustainedDuration resultTime, SustainedDuration kibTime) {
+
+        void add(long tookNs, long bytes) {
+            resultTime.add(tookNs);
+            kibTime.add((tookNs << 10) / bytes);
+        }
+
+        void clear() {
+            add(0, 1);
+        }
     }
 
     LargeProposalWindow(BooleanSupplier engineBehind, LoadShedding shedding, WindowSize size) {
@@ -90,7 +105,7 @@ final class LargeProposalWindow {
             size.onFinished(oldest.heldBytes(), tookNs, proposal.timeLeftNs(proposal.startNs()));
             if (oldest == timed) {
                 // After a pause that outlasts the timeout, the next one would measure its rest.
-                resultTime.add(nowNs - proposal.deadlineNs() < 0 ? tookNs : 0);
+                pace.add(nowNs - proposal.deadlineNs() < 0 ? tookNs : 0, oldest.heldBytes());
                 timed = null;
             }
         }
@@ -101,7 +116,7 @@ final class LargeProposalWindow {
             lastStartNs = nowNs;
             newest = null;
             timed = null;
-            resultTime.clear();
+            pace.clear();
         }
         nextCheckNs = Long.MAX_VALUE;
     }
@@ -146,12 +161,8 @@ final class LargeProposalWindow {
     }
 
     private boolean drops(PendingProposal proposal, long nowNs) {
-        long resultNs = resultTime.ns();
-        // A proposal may exceed the window's size, so a round takes at least one.
-        double rounds = (double) (windowBytes + waitingBytes)
-                / Math.max(Math.max(size.bytes(), windowBytes), weightBytes(proposal));
-        long drainNs = (long) (rounds * resultNs);
-        boolean drops = shedding.drops(proposal, resultNs, drainNs, newest, nowNs);
+        long drainNs = ((windowBytes + waitingBytes) >> 10) * pace.kibTime().ns();
+        boolean drops = shedding.drops(proposal, pace.resultTime().ns(), drainNs, newest, nowNs);
         waitingBytes -= drops ? weightBytes(proposal) : 0;
         return drops;
     }

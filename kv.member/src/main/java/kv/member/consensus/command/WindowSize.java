@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /// A *delay* is one round trip between the members and one sync of the log, both measured apart
 /// from the queue of proposals. A proposal needs up to two delays even if nothing is ahead of it.
 /// So the window holds what the cluster finishes in three delays, or else [#USUAL_BYTES]. It holds
-/// less only if that would take over a third of a proposal's time, as on a thin link.
+/// less only if that would take over a fifth of a proposal's time, as on a thin link.
 public final class WindowSize {
 
     /// The size on a fast network and disk.
@@ -19,7 +19,7 @@ public final class WindowSize {
     /// With short delays, the processors limit the rate, and a larger window only delays small
     /// proposals.
     private static final long IGNORED_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final int TIMEOUT_DIVISOR = 3;
+    private static final int TIMEOUT_DIVISOR = 5;
     private static final double MAX_GROWTH = 2;
     /// The window takes this part of the memory, so that it also fits into the queues of the links.
     private static final int MEMORY_DIVISOR = 8;

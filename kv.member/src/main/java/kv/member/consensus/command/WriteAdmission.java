@@ -56,19 +56,23 @@ public final class WriteAdmission {
                 ? refuse(Reason.APPLY_DEADLINE) : Optional.empty();
     }
 
-    /// Checks a large write while it waits. If more waits than can finish in time, the writes that
-    /// have used half of their spare time give way: they are the most likely to end too late.
+    /// Checks a large write while it waits. It is refused only if the queue outlasts its whole
+    /// timeout, and it cannot finish in time. If even the newest write clearly cannot, those that
+    /// have used half of their spare time give way too: they are the most likely to end too late.
     ///
     /// @param resultNs how long a write takes from its start to its result
-    /// @param drainNs when the last waiting write would have its result, from now
+    /// @param drainNs how long all started and waiting writes take
     /// @param newest the write that has arrived last
     public Optional<Reason> checkWaiting(PendingProposal write, long resultNs, long drainNs,
             PendingProposal newest, long nowNs) {
         long leftNs = write.timeLeftNs(nowNs);
         long waitedNs = nowNs - write.startNs();
-        boolean overloaded = drainNs > Math.max(newest.timeLeftNs(nowNs), waitedNs + leftNs);
-        return write.priority() == WritePriority.NORMAL
-                && leftNs - resultNs < (overloaded ? waitedNs : 0)
+        long timeoutNs = waitedNs + leftNs;
+        // The started writes are half done on average.
+        boolean needsMargin =
+                drainNs - resultNs / 2 > Math.max(timeoutNs, newest.timeLeftNs(nowNs));
+        return write.priority() == WritePriority.NORMAL && drainNs > timeoutNs
+                && leftNs - resultNs < (needsMargin ? waitedNs : 0)
                 ? refuse(Reason.QUEUE_DEADLINE) : Optional.empty();
     }
 

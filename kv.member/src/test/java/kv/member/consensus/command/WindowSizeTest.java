@@ -62,8 +62,8 @@ class WindowSizeTest {
     }
 
     @Test
-    void onAThinLinkItShrinksToAThirdOfTheTimeoutAndRecovers() {
-        timeoutNs = 1_500 * MS;
+    void onAThinLinkItShrinksToAFifthOfTheTimeoutAndRecovers() {
+        timeoutNs = 2_500 * MS;
         assertEquals(MIB / 2, sizeAfterRounds(3, 0, 1));
         assertEquals(WindowSize.MIN_BYTES, sizeAfterRounds(1, 1_400, 1));
         assertEquals(MIB, sizeAfterRounds(2, 0, 1_000));

@@ -285,7 +285,11 @@ class BandwidthSimulationTest {
             steady.runScenario(() -> {
                 limitLinks();
                 var writers = new LargeWriters(cluster, List.of(leader));
-                long count = (long) (0.9 * freeBytes * LargeWriters.DEADLINE_NS / SECOND_NS
+                long startNs = leader.nowNs();
+                steady.runFor(SECOND_NS, () -> { });
+                // By a clock that runs fast, the deadline comes sooner.
+                long secondNs = Math.max(SECOND_NS, leader.nowNs() - startNs);
+                long count = (long) (0.9 * freeBytes * LargeWriters.DEADLINE_NS / secondNs
                         / LargeWriters.VALUE_BYTES);
                 LongStream.range(0, count).forEach(_ -> writers.startWriter());
                 steady.runFor(3 * LargeWriters.DEADLINE_NS, () -> { });
