@@ -70,7 +70,9 @@ final class ModelCluster implements AutoCloseable {
     ///
     /// @return the entrances of the v3 API that take tokens, by their names
     Map<String, JsonTransport> start() throws IOException {
-        reading().with("--listen-client-urls", reading().clientUrl() + ",https://127.0.0.1:0");
+        for (ProcessMember member : cluster.members()) {
+            member.with("--listen-client-urls", member.clientUrl() + ",https://127.0.0.1:0");
+        }
         cluster.start();
         proxy = LinkedImage.BUILT.kvd().start("grpc-proxy", "start", "--listen-addr=127.0.0.1:0",
                 "--endpoints=" + reading().clientUrl());
