@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Chooses the proxy for a connection from the variables `HTTP_PROXY`, `HTTPS_PROXY` and
-/// `NO_PROXY`, by the rules of Go. Immutable.
+/// `NO_PROXY`, by the rules of Go. Any thread.
 public final class HttpProxies {
 
     /// The proxies in the environment of this process.
@@ -21,6 +23,7 @@ public final class HttpProxies {
     private final Optional<Url> http;
     private final Optional<Url> https;
     private final List<String> noProxyEntries;
+    private final Set<HostPort> ownListeners = ConcurrentHashMap.newKeySet();
 
     /// Reads the proxy variables from an environment. A value that is not a URL means no proxy,
     /// and is logged as a warning.
@@ -61,6 +64,17 @@ public final class HttpProxies {
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /// Keeps the connections to a listener of this process away from all proxies.
+    ///
+    /// @return ends that, for when the listener closes
+    public Runnable addOwnListener(Url url) {
+        if (!url.isTcp()) {
+            return () -> { };
+        }
+        ownListeners.add(url.address());
+        return () -> ownListeners.remove(url.address());
     }
 
     /// The proxy for HTTP requests to a URL; empty for a direct connection.
@@ -128,6 +142,7 @@ public final class HttpProxies {
 
     private boolean bypassesProxy(Url target) {
         return !target.isTcp() || target.host().isEmpty() || target.isLoopback()
+                || ownListeners.contains(target.address())
                 || noProxyEntries.stream().anyMatch(entry -> matches(entry, target.address()));
     }
 

@@ -23,6 +23,17 @@ class HttpProxiesTest {
                 .forHttp(Url.parse(url)).isPresent();
     }
 
+    @Test
+    void aListenerOfThisProcessIsReachedWithoutAProxy() {
+        var proxies = new HttpProxies(Map.of("HTTPS_PROXY", "p:1"));
+        Url own = Url.parse("https://192.0.2.1:2379");
+        Runnable end = proxies.addOwnListener(own);
+        assertFalse(proxies.forGrpc(own).isPresent());
+        assertTrue(proxies.forGrpc(Url.parse("https://192.0.2.1:2380")).isPresent());
+        end.run();
+        assertTrue(proxies.forGrpc(own).isPresent());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ''               | http://a.test        | true

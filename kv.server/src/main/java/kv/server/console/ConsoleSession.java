@@ -16,6 +16,7 @@ import kv.api.spi.client.ClientSession;
 import kv.api.spi.client.ClientTls;
 import kv.member.config.ServerConfig;
 import kv.member.loop.Clock;
+import kv.net.HttpProxies;
 import kv.net.Url;
 import kv.transport.tls.TlsContext;
 import kv.transport.tls.TlsFailures;
@@ -40,6 +41,7 @@ public final class ConsoleSession implements ClientSession {
 
     private final ClientSession own;
     private final String ownUrl;
+    private final Runnable endProxyBypass;
     private final List<String> advertisedUrls;
     /// The sessions that verify certificates, in the order in which they are tried.
     private final List<ClientSession> verifying = new ArrayList<>();
@@ -55,11 +57,12 @@ public final class ConsoleSession implements ClientSession {
     }
 
     /// @param url the member's client port. Its certificate is not checked, because the connection
-    ///     does not leave this process
+    ///     does not leave this process, even if `HTTPS_PROXY` is set
     public ConsoleSession(ClientProvider client, ServerConfig config, URI url) {
         TlsSettings caller = config.security().client().caller();
         ownUrl = url.toString();
         advertisedUrls = config.cluster().advertiseClient().stream().map(URI::toString).toList();
+        endProxyBypass = HttpProxies.SYSTEM.addOwnListener(Url.of(url));
         own = client.connect(ClientOptions.to(List.of(ownUrl))
                 .with(tls(caller, Optional.empty(), true)));
         // The first endpoint decides whether logins need TLS.
@@ -173,5 +176,6 @@ public final class ConsoleSession implements ClientSession {
         own.close();
         verifying.forEach(ClientSession::close);
         anonymous.ifPresent(ClientSession::close);
+        endProxyBypass.run();
     }
 }
