@@ -67,7 +67,7 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
             MvccStore store = MvccStore.open(engines.current(),
                     indexFile.read(found, world.memory().plan()), options(config, world), headers);
             Optional<AuthBaseline> baseline = AuthBaseline.ofRestored(
-                    world.files(), config, found.looksRestored(), store.view().users());
+                    world.files(), config, found.looksRestored(), store.view());
             if (forced) { // forcing writes to the log, so refuse invalid token options first
                 TokenOptions.open(config.auth(), world.clock(), new SecureRandom(), 0)
                         .stopReloading();

@@ -13,6 +13,7 @@ import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
 import kv.store.file.StoreFile;
 import kv.store.file.StoreRefusal;
+import kv.store.mvcc.ReadView;
 
 /// The state of users and roles from which [InitialAuth] begins.
 ///
@@ -32,21 +33,30 @@ public record AuthBaseline(long revision, boolean hasRootRole) {
     /// Finds the baseline of a restored cluster that `--root-password-file` protects. Changes
     /// nothing.
     ///
-    /// @param looksRestored whether the member has data, but has seen no election
+    /// @param looksRestored whether the member has data, but has seen no election. So has a founder
+    ///     that has never met the others, which may have served clients for long. Data like that of
+    ///     a new cluster therefore follows the rules for one
     /// @throws kv.member.config.RefusedStart if the password is needed, and its file is unusable
     public static Optional<AuthBaseline> ofRestored(
-            FileAccess files, ServerConfig config, boolean looksRestored, AuthState users) {
+            FileAccess files, ServerConfig config, boolean looksRestored, ReadView view) {
+        AuthState users = view.users();
+        boolean restored = looksRestored && (hasHadData(view) || users.revision() != NEW.revision);
         return config.auth().rootPassword().flatMap(password -> {
-            Optional<AuthBaseline> due = (looksRestored && users.userNames().isEmpty()
+            Optional<AuthBaseline> due = (restored && users.userNames().isEmpty()
                     ? Optional.of(new AuthBaseline(
                             users.revision(), users.role(Account.ROOT).isPresent()))
                     : read(files, path(config)))
                     .filter(baseline -> InitialAuthStep.next(users, baseline).isPresent());
-            if (due.isPresent() && looksRestored) {
+            if (due.isPresent() && restored) {
                 password.read();
             }
             return due;
         });
+    }
+
+    /// Whether there are leases, or have been keys. The revision shows deleted keys too.
+    static boolean hasHadData(ReadView view) {
+        return view.revision() > 1 || view.lessor().count() > 0;
     }
 
     /// Saves the result of [#ofRestored], before the member can take part in an election.

@@ -98,10 +98,10 @@ public final class InitialAuth {
         });
     }
 
-    /// Empty if clients have used a new cluster. The revision shows deleted keys too.
+    /// Empty if clients have used a new cluster.
     private Optional<InitialAuthStep> dueStep() {
         ReadView view = context.view().get();
-        boolean used = view.revision() > 1 || view.lessor().count() > 0
+        boolean used = AuthBaseline.hasHadData(view)
                 || !context.cluster().membership().learners().isEmpty();
         return restored.or(() -> used ? Optional.empty() : Optional.of(AuthBaseline.NEW))
                 .flatMap(baseline -> InitialAuthStep.next(view.users(), baseline));

@@ -184,6 +184,22 @@ class InitialAuthTest {
     }
 
     @Test
+    void aFounderThatHasMissedAllElectionsIsNotTakenForRestored() throws IOException {
+        provision(1, 3, false);
+        Machine late = founders.getLast();
+        givePasswords(List.of(late));
+        late.start();
+        runFor(10);
+        late.crash("stops before the others start");
+        founders.subList(0, 2).forEach(Machine::start);
+        await(() -> founders.stream().anyMatch(one -> one.ready() && SteadyCluster.isLeader(one)));
+        ask(PUT);
+        late.start();
+        awaitReady();
+        assertEquals(0, stage(late));
+    }
+
+    @Test
     void aNewClusterDoesNotServeWithoutItsFile() {
         provision(1, 1, false);
         restartAll();
