@@ -139,6 +139,7 @@ class BitnamiSettingsIT {
             healthcheck.sh                                     | http://127.0.0.1:2379/health
             touch f; ETCD_TRUSTED_CA_FILE=f healthcheck.sh     | --cacert f
             touch c; ETCD_CERT_FILE=c ETCD_KEY_FILE=k healthcheck.sh | --cert c --key k
+            touch c; ETCD_CLIENT_CERT_FILE=c ETCD_CLIENT_KEY_FILE=k healthcheck.sh | c --key k
             """)
     void translatesSettings(String line, String expected) throws IOException {
         CommandResult result = run("export ALLOW_NONE_AUTHENTICATION=yes"
