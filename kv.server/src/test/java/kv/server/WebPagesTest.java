@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -25,6 +26,8 @@ class WebPagesTest {
     private static final String PAGE = "Origin: https://page.test";
     private static final String KEY = "{'key':'YQ=='}";
     private static final String ALLOW = "Access-Control-Allow-Origin";
+    private static final int TEXT_FRAME = 0x81;
+    private static final int CLOSE_FRAME = 0x88;
 
     private static TestServer server;
     private static List<URI> ports;
@@ -117,13 +120,61 @@ class WebPagesTest {
         assertEquals(403, handshake(PAGE));
     }
 
-    private static int handshake(String origin) throws IOException {
-        try (var socket = new Socket(server.url().getHost(), server.url().getPort())) {
-            socket.getOutputStream().write(String.join("\r\n", "GET /v3/watch HTTP/1.1",
-                    "Host: own.test:1", "Connection: Upgrade", "Upgrade: websocket",
-                    "Sec-WebSocket-Version: 13", "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
-                    origin, "\r\n").getBytes(StandardCharsets.US_ASCII));
-            return status(TestServer.lines(socket).readLine());
+    @Test
+    void aPagesWebSocketTakesNoRequestAfterAuthDisable(@TempDir Path directory) throws IOException {
+        Path password = Files.writeString(directory.resolve("password"), "secret");
+        try (var secured = TestServer.start(directory.resolve("data"),
+                "--root-password-file=" + password, "--bcrypt-cost=4",
+                "--advertise-client-urls=http://own.test:1");
+                Socket page = openWatch(secured.url(), PAGE);
+                Socket program = openWatch(secured.url(), "Origin: http://own.test:1")) {
+            assertEquals(101, status(readHead(page)));
+            assertEquals(101, status(readHead(program)));
+            assertEquals(TEXT_FRAME, watch(page));
+            String token = secured
+                    .ask("/v3/auth/authenticate", "{'name':'root','password':'secret'}")
+                    .replaceFirst("(?s).*'token':'(.*)'.*", "Authorization: $1");
+            assertEquals(200, status(secured.ask("/v3/auth/disable", "{}", token)));
+
+            assertEquals(CLOSE_FRAME, watch(page));
+            assertEquals(TEXT_FRAME, watch(program));
         }
+    }
+
+    private static int handshake(String origin) throws IOException {
+        try (Socket socket = openWatch(server.url(), origin)) {
+            return status(readHead(socket));
+        }
+    }
+
+    private static Socket openWatch(URI url, String origin) throws IOException {
+        var socket = new Socket(url.getHost(), url.getPort());
+        socket.getOutputStream().write(String.join("\r\n", "GET /v3/watch HTTP/1.1",
+                "Host: own.test:1", "Connection: Upgrade", "Upgrade: websocket",
+                "Sec-WebSocket-Version: 13", "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
+                origin, "\r\n").getBytes(StandardCharsets.US_ASCII));
+        return socket;
+    }
+
+    private static String readHead(Socket socket) throws IOException {
+        var in = new DataInputStream(socket.getInputStream());
+        var head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            head.append((char) in.readUnsignedByte());
+        }
+        return head.toString();
+    }
+
+    /// Asks for a watcher, and returns the first byte of the response's frame.
+    private static int watch(Socket socket) throws IOException {
+        byte[] request = "{\"create_request\":{\"key\":\"YQ==\"}}".getBytes(StandardCharsets.UTF_8);
+        socket.getOutputStream().write(
+                new byte[] {(byte) TEXT_FRAME, (byte) (0x80 | request.length), 0, 0, 0, 0});
+        socket.getOutputStream().write(request);
+        var in = new DataInputStream(socket.getInputStream());
+        int kind = in.readUnsignedByte();
+        int length = in.readUnsignedByte();
+        in.skipNBytes(length == 126 ? in.readUnsignedShort() : length);
+        return kind;
     }
 }

@@ -103,17 +103,29 @@ public record AccessControl(boolean clientPort, Set<String> origins, Set<String>
             logRefusal("--host-whitelist does not name the host " + hostName(host));
             return Optional.of(Answer.misdirected(hostName(host)));
         }
-        Optional<String> origin = request.header("Origin");
-        boolean admitted = origins.contains(ALL) || origin
-                .map(page -> admitsOrigin(page, needsLogin) || isOwnOrigin(page, request))
-                .orElseGet(() -> !isEmbeddedInOtherSite(request));
-        if (!admitted) {
-            String value = origin.map(AccessControl::inFlagForm).orElse(ALL);
+        if (!admitsSender(request, needsLogin)) {
+            String value = request.header("Origin").map(AccessControl::inFlagForm).orElse(ALL);
             logRefusal("it is from a web page that needs --cors=" + value);
             return Optional.of(Answer.foreignOrigin(value));
         }
         return clientPort && request.method().equals("OPTIONS")
                 ? Optional.of(Answer.empty()) : Optional.empty();
+    }
+
+    /// Returns whether an admitted WebSocket may send a further request. A page that has got in
+    /// only because it needs a token may not once authentication is disabled.
+    BooleanSupplier admitsLater(HttpExchange handshake, Listening listening) {
+        var open = new AccessControl(clientPort, origins, hosts, ownUrls, () -> false);
+        boolean lasts = handshake.header("Origin").isEmpty()
+                || open.admitsHost(handshake.header("Host").orElse(""), listening)
+                        && open.admitsSender(handshake, () -> false);
+        return lasts ? () -> true : authenticates;
+    }
+
+    private boolean admitsSender(HttpExchange request, BooleanSupplier needsLogin) {
+        return origins.contains(ALL) || request.header("Origin")
+                .map(page -> admitsOrigin(page, needsLogin) || isOwnOrigin(page, request))
+                .orElseGet(() -> !isEmbeddedInOtherSite(request));
     }
 
     private static void logRefusal(String reason) {

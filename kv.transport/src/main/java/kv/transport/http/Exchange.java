@@ -213,7 +213,8 @@ final class Exchange implements ChannelExchange, ForwardableExchange, HttpSite.C
 
     @Override
     public Optional<WebSocket> webSocket(String subprotocol) {
-        Optional<WebSocket> socket = connection.webSocket(head, subprotocol);
+        Optional<WebSocket> socket =
+                connection.webSocket(head, subprotocol, connection.site().admitsLater(this));
         if (socket.isPresent()) {
             claimAnswer();
             progress = Progress.STREAMING;

@@ -25,6 +25,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
 import kv.api.spi.http.WebSocket;
 import kv.api.spi.memory.MemoryBudget;
@@ -212,14 +213,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     /// Changes the connection to a WebSocket. Each message has the limits of a request. The time
     /// for the first one begins now.
     ///
+    /// @param allowed returns whether the client may still use the port
     /// @return empty if the request is not a valid handshake, or if other requests follow it
-    Optional<WebSocket> webSocket(HttpRequest request, String subprotocol) {
+    Optional<WebSocket> webSocket(
+            HttpRequest request, String subprotocol, BooleanSupplier allowed) {
         if (!waiting.isEmpty() || inputClosed || draining()) {
             return Optional.empty();
         }
         return Handshake.accept(request, subprotocol).map(headers -> {
-            var socket =
-                    new SocketConnection(ctx.channel(), new WebSocketMessageLimits(clock, memory));
+            var socket = new SocketConnection(
+                    ctx.channel(), new WebSocketMessageLimits(clock, memory, allowed));
             clock.requestBegan();
             change(headers, () -> socket.install(site.maxBodyBytes()));
             return socket;

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.memory.MemoryBudget;
@@ -122,9 +123,18 @@ public final class HttpSite {
         }
     }
 
-    /// Whether the handler of a POST request takes it before its body is complete.
-    public boolean takesOpenBody(String requestTarget) {
-        return askHandler(requestTarget, HttpHandler::takesOpenBody);
+    /// Whether the handler of a POST request takes it before its body is complete. Without
+    /// `--cors`, a page's body must be complete, or the rest could come after `auth disable`.
+    ///
+    /// @param hasOrigin whether the request has the header `Origin`
+    public boolean takesOpenBody(String requestTarget, boolean hasOrigin) {
+        return !(hasOrigin && access.origins().isEmpty())
+                && askHandler(requestTarget, HttpHandler::takesOpenBody);
+    }
+
+    /// See [AccessControl#admitsLater].
+    BooleanSupplier admitsLater(HttpExchange handshake) {
+        return access.admitsLater(handshake, listening);
     }
 
     private boolean needsLogin(HttpRequest request) {

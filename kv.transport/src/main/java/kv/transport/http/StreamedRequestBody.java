@@ -89,7 +89,7 @@ final class StreamedRequestBody extends ChannelInboundHandlerAdapter implements 
                 && head.decoderResult().isSuccess() && !(head instanceof FullHttpRequest)
                 && head.method().equals(HttpMethod.POST)
                 && !head.headers().contains(HttpHeaderNames.UPGRADE)
-                && site.takesOpenBody(head.uri());
+                && site.takesOpenBody(head.uri(), head.headers().contains(HttpHeaderNames.ORIGIN));
     }
 
     private void begin(HttpRequest head) {

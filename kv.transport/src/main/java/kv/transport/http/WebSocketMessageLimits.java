@@ -1,10 +1,18 @@
 package kv.transport.http;
 
+import java.util.function.BooleanSupplier;
 import kv.transport.http.websocket.SocketConnection;
 
 /// Applies the limits of a request to each message of a WebSocket.
-record WebSocketMessageLimits(RequestClock clock, RequestMemory memory)
+///
+/// @param allowed returns whether the client may still use the port
+record WebSocketMessageLimits(RequestClock clock, RequestMemory memory, BooleanSupplier allowed)
         implements SocketConnection.Messages {
+
+    @Override
+    public boolean isAllowed() {
+        return allowed.getAsBoolean();
+    }
 
     @Override
     public void arrived() {

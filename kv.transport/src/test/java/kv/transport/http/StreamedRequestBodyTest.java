@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.memory.ClientMemory;
@@ -53,8 +54,12 @@ class StreamedRequestBodyTest implements HttpHandler {
     }
 
     private void begin(String connection) {
+        begin(connection, AccessControl.none());
+    }
+
+    private void begin(String connection, AccessControl access) {
         channel.freezeTime();
-        new HttpProtocol(HttpConfig.standard(AccessControl.none()), List.of(this),
+        new HttpProtocol(HttpConfig.standard(access), List.of(this),
                 MetricRegistry.none(), memory).adopt(channel, Unpooled.copiedBuffer(
                         "POST / HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\nConnection: "
                                 + connection + "\r\n\r\n", US_ASCII));
@@ -94,6 +99,15 @@ class StreamedRequestBodyTest implements HttpHandler {
         send("");
         assertEquals("a", new String(exchange.body(), US_ASCII));
         assertTrue(exchange.openBody().isEmpty());
+    }
+
+    @Test
+    void isCollectedIfItMayBeFromAPageThatCorsDoesNotName() {
+        begin("close\r\nOrigin: http://h",
+                new AccessControl(true, Set.of(), Set.of("h"), Stream::empty, () -> true));
+        send("a");
+        send("");
+        assertEquals("a", new String(exchange.body(), US_ASCII));
     }
 
     @Test

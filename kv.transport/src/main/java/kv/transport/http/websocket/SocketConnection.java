@@ -65,6 +65,11 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
         /// Called for each complete message, and each control frame between messages.
         void arrived();
 
+        /// Whether the client may still send messages; otherwise the next one ends the connection.
+        default boolean isAllowed() {
+            return true;
+        }
+
         /// Counts the memory of queued messages; returns false if there is no room for more.
         default boolean holds(long change) {
             return true;
@@ -155,6 +160,9 @@ public final class SocketConnection extends SimpleChannelInboundHandler<WebSocke
     }
 
     private void deliver() {
+        if (!unread.isEmpty() && !messages.isAllowed()) {
+            breakOff(WebSocketCloseStatus.POLICY_VIOLATION);
+        }
         if (receiver != null && !unread.isEmpty()
                 && messages.admits(unread.element().length, this::deliver)) {
             Consumer<byte[]> once = receiver;

@@ -56,7 +56,7 @@ public final class WebStream extends Stream {
         if (ended) {
             serve();
         } else if (receiving().promisedBytes() < 0 && head.method().toString().equals("POST")
-                && site.takesOpenBody(head.path().toString())) {
+                && site.takesOpenBody(head.path().toString(), head.count("origin") > 0)) {
             arriving = new Arriving();
             dispatch(new byte[0]);
         }
