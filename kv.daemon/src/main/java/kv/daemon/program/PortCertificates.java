@@ -38,9 +38,9 @@ final class PortCertificates {
             if (!Url.of(url).secure()) {
                 return Optional.empty();
             }
-            TlsSettings settings = settings(url, tls, protocols);
-            return Optional.of(new TlsPort(TlsContext.forServer(settings),
-                    tls.authorities().isPresent(), false, false));
+            TlsContext context = TlsContext.forServer(settings(url, tls, protocols));
+            context.rememberRevocations();
+            return Optional.of(new TlsPort(context, tls.authorities().isPresent(), false, false));
         } catch (IOException e) {
             throw new ProgramRefusal("failed to create TLS listener: " + e.getMessage());
         } catch (IllegalArgumentException e) {

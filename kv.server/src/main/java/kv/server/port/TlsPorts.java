@@ -51,11 +51,12 @@ public final class TlsPorts implements AutoCloseable {
     private final List<TlsContext> opened = new CopyOnWriteArrayList<>();
     private TlsContext toPeers;
 
-    /// For a process without a history of revocations.
+    /// For a process that saves no history of revocations, and so knows only those of this run.
     ///
     /// @throws RefusedStart if a certificate is missing or cannot be used
     public TlsPorts(ServerConfig config) {
         this(config, port -> RevokedCertificates.NONE);
+        client.ifPresent(TlsContext::rememberRevocations);
     }
 
     /// @param earlier returns what earlier lists of the `client` or `peer` port have revoked
@@ -327,7 +328,9 @@ public final class TlsPorts implements AutoCloseable {
                     fixtures(config, kind),
                     urls.stream().map(TlsPorts::host).distinct().toList(),
                     config.security().ownCertificateYears()), asked.server().protocols());
-            TlsSettings server = !asked.asksCallers() ? own : new TlsSettings(own.certificate(),
+            // The console may need the history of a list that this port does not apply.
+            boolean judges = asked.asksCallers() || asked.server().revoked().isPresent();
+            TlsSettings server = !judges ? own : new TlsSettings(own.certificate(),
                     own.key(), asked.server().authorities(), asked.server().revoked(),
                     asked.server().names(), asked.server().hosts(), false, own.protocols());
             return new PortSecurity(server, own, asked.asksCallers(), false, true);

@@ -53,7 +53,7 @@ class TrustMonitorTest {
 
     @BeforeEach
     void writeCertificates() throws Exception {
-        Files.createDirectory(directory.resolve("member"));
+        Files.createDirectories(directory.resolve("member"));
         authority = CertificateAuthority.create(new X500Principal("CN=ca"), TOMORROW);
         KeyPair keys = CertificateAuthority.newKeys();
         certificate = authority.sign(
@@ -105,13 +105,17 @@ class TrustMonitorTest {
                   key-file: %1$s/m1.key
                   trusted-ca-file: %1$s/ca.pem
                 """.formatted(directory, scheme) + setting);
-        List<String> flags = List.of("--config-file=" + directory.resolve("kvd.yml"));
-        var run = (Flags.Request.Run) Flags.read(flags, Map.of());
+        Flags.Request.Run run = settings();
         var history = new RevocationHistory(DiskFiles.INSTANCE, directory);
         ports = new TlsPorts(run.config(), history::revoked);
         monitor = new TrustMonitor(
                 history, run.source(), ports.trust(), (kind, detail) -> events.add(kind));
         monitor.start(MetricRegistry.none());
+    }
+
+    private Flags.Request.Run settings() {
+        List<String> flags = List.of("--config-file=" + directory.resolve("kvd.yml"));
+        return (Flags.Request.Run) Flags.read(flags, Map.of());
     }
 
     private TrustReport call(String name) {
@@ -178,6 +182,8 @@ class TrustMonitorTest {
     @Test
     void theListOfTheNewestAuthoritySpeaksForItsPredecessor() throws Exception {
         String old = CertificateAuthority.pem(authority.certificate());
+        long second = Instant.now().getEpochSecond();
+        Polling.await("the next second", () -> Instant.now().getEpochSecond() > second);
         authority = CertificateAuthority.create(new X500Principal("CN=next"), TOMORROW);
         write("ca.pem", old + CertificateAuthority.pem(authority.certificate()));
         revokeCertificate();
@@ -185,6 +191,45 @@ class TrustMonitorTest {
         revoke();
         restart();
         assertFalse(admits());
+    }
+
+    /// A script creates both in the same second.
+    @Test
+    void aListDoesNotSpeakForAnAuthorityOfTheSameAge() throws Exception {
+        authority = CertificateAuthority.create(new X500Principal("CN=other"), TOMORROW);
+        final CertificateAuthority other = authority;
+        writeCertificates();
+        write("ca.pem", CertificateAuthority.pem(other.certificate())
+                + CertificateAuthority.pem(authority.certificate()));
+        authority = other;
+        revokeCertificate();
+        restart();
+        revoke();
+        restart();
+        assertTrue(admits());
+    }
+
+    @Test
+    void aProxyRefusesWhatItsEarlierListsHaveNamed() throws Exception {
+        revokeCertificate();
+        restart();
+        stop();
+        ports = new TlsPorts(settings().config());
+        revoke();
+        Polling.await("the list is read",
+                () -> ports.trust().getFirst().context().revoked().serials().isEmpty());
+        assertFalse(admits());
+    }
+
+    @Test
+    void keepsTheListForAConsoleBesideAGeneratedCertificate() throws Exception {
+        var run = (Flags.Request.Run) Flags.read(List.of("--data-dir=" + directory, "--auto-tls",
+                "--listen-client-urls=https://127.0.0.1:0", "--advertise-client-urls=https://a:1",
+                "--tls-provider=java", "--client-crl-file=" + directory.resolve("ca.crl")),
+                Map.of());
+        try (var generated = new TlsPorts(run.config())) {
+            assertEquals(2, generated.trust().getFirst().context().revoked().serials().size());
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
@@ -39,6 +40,8 @@ final class RevocationWatch {
     /// the list with which it was last compared.
     private final Map<SSLEngine, RevokedCertificates> engines = new WeakHashMap<>();
     private volatile Supplier<RevokedCertificates> earlier = () -> RevokedCertificates.NONE;
+    /// What makes the process forget the earlier lists.
+    private volatile String remedy = "run: kvsh auth accept-lost-revocations";
 
     RevocationWatch(Optional<TlsFile> file, TlsFiles files) {
         this.file = file;
@@ -59,6 +62,14 @@ final class RevocationWatch {
         earlier = revoked;
     }
 
+    /// Keeps the earlier lists in memory, in place of a listener.
+    void rememberLists() {
+        var ever = new AtomicReference<>(list());
+        remedy = "restart this process";
+        setEarlier(ever::get);
+        setListener(() -> ever.accumulateAndGet(list(), RevokedCertificates::plus));
+    }
+
     RevokedCertificates list() {
         return files.revocationList().latest().content();
     }
@@ -75,8 +86,7 @@ final class RevocationWatch {
                 files.latest().authorities().content().stream(), Stream.of(chain)).toList();
         return Stream.of(chain).filter(one -> earlier.get().contains(one, authorities)).findFirst()
                 .map(one -> "certificate serial " + one.getSerialNumber().toString(16)
-                        + " revoked in an earlier list; to admit it again, run: kvsh auth"
-                        + " accept-lost-revocations");
+                        + " revoked in an earlier list; to admit it again, " + remedy);
     }
 
     private static List<BigInteger> serialsOf(X509Certificate... chain) {

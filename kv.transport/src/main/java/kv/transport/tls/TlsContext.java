@@ -181,6 +181,12 @@ public final class TlsContext {
         revocations.setEarlier(earlier);
     }
 
+    /// Refuses every certificate that a list has named since this call, for a process that saves
+    /// no history. Call it before any connection.
+    public void rememberRevocations() {
+        revocations.rememberLists();
+    }
+
     TlsProvider provider() {
         return provider;
     }

@@ -100,7 +100,7 @@ public final class RevokedCertificates {
             add(all, signer.map(Issuer::of).orElseGet(
                     () -> new Issuer(digest(list.getIssuerX500Principal()), "")), numbers);
             signer.ifPresent(newest -> withoutList.stream()
-                    .filter(one -> !one.getNotBefore().after(newest.getNotBefore()))
+                    .filter(one -> one.getNotBefore().before(newest.getNotBefore()))
                     .forEach(older -> add(all, Issuer.of(older), numbers)));
         }
         return of(all);
