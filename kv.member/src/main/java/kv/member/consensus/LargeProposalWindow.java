@@ -19,8 +19,8 @@ import kv.member.loop.SustainedDuration;
 ///   commands. Small commands alone can keep the engine behind, so a window still starts twice a
 ///   second.
 ///
-/// A started command occupies the window until it has a result or is known to be lost. One that is
-/// only slow still takes the links and disks.
+/// A started command occupies the window until it is applied or taken for lost. One that is only
+/// slow still takes the links and disks, even if it has timed out.
 final class LargeProposalWindow {
 
     private static final int MAX_SMALL_BYTES = 4 << 10;
@@ -47,8 +47,11 @@ final class LargeProposalWindow {
     /// once. Null between two measurements.
     private StartedProposal timed;
 
-    /// Decides whether a waiting proposal may still start.
+    /// Decides whether a waiting proposal may still start, and knows when a started one has ended.
     interface LoadShedding {
+
+        /// Whether a proposal is neither applied nor taken for lost.
+        boolean isInFlight(PendingProposal proposal);
 
         /// Fails a proposal that is given up, or that [WriteAdmission#checkWaiting] refuses.
         ///
@@ -95,17 +98,17 @@ final class LargeProposalWindow {
                 Math.min(proposal.visitedKeyCount() * BYTES_PER_VISITED_KEY, WindowSize.MIN_BYTES));
     }
 
-    /// Removes the answered proposals from the window. Called first in each turn.
+    /// Removes the ended proposals from the window. Called first in each turn.
     void releaseFinished(long nowNs) {
-        while (!window.isEmpty() && window.element().proposal().answered()) {
+        while (!window.isEmpty() && !shedding.isInFlight(window.element().proposal())) {
             StartedProposal oldest = window.remove();
             PendingProposal proposal = oldest.proposal();
             windowBytes -= weightBytes(proposal);
             long tookNs = nowNs - oldest.atNs();
-            size.onFinished(oldest.heldBytes(), tookNs, proposal.timeLeftNs(proposal.startNs()));
+            size.onFinished(oldest.heldBytes(), tookNs, proposal.timeoutNs());
             if (oldest == timed) {
                 // After a pause that outlasts the timeout, the next one would measure its rest.
-                pace.add(nowNs - proposal.deadlineNs() < 0 ? tookNs : 0, oldest.heldBytes());
+                pace.add(proposal.isPresumedLost(nowNs) ? 0 : tookNs, oldest.heldBytes());
                 timed = null;
             }
         }
@@ -121,9 +124,9 @@ final class LargeProposalWindow {
         nextCheckNs = Long.MAX_VALUE;
     }
 
-    private static boolean wasApplied(PendingProposal proposal, long nowNs) {
-        return proposal.answered() && proposal.handedTerm() != 0
-                && nowNs - proposal.deadlineNs() < 0;
+    private boolean wasApplied(PendingProposal proposal, long nowNs) {
+        return !shedding.isInFlight(proposal) && proposal.handedTerm() != 0
+                && !proposal.isPresumedLost(nowNs);
     }
 
     /// Empties the window, because the started proposals are no longer under way.
@@ -155,6 +158,7 @@ final class LargeProposalWindow {
                 window.add(new StartedProposal(next, nowNs, windowBytes));
                 timed = timesLast ? window.getLast() : timed;
                 lastStartNs = nowNs;
+                next.onWindowEntered(nowNs);
                 ready.add(next);
             }
         }
@@ -162,7 +166,10 @@ final class LargeProposalWindow {
 
     private boolean drops(PendingProposal proposal, long nowNs) {
         long drainNs = ((windowBytes + waitingBytes) >> 10) * pace.kibTime().ns();
-        boolean drops = shedding.drops(proposal, pace.resultTime().ns(), drainNs, newest, nowNs);
+        // The window may have shrunk since the measurement, or may not fill again.
+        long windowNs = (Math.max(size.bytes(), weightBytes(proposal)) >> 10) * pace.kibTime().ns();
+        long resultNs = Math.min(pace.resultTime().ns(), Math.min(windowNs, drainNs));
+        boolean drops = shedding.drops(proposal, resultNs, drainNs, newest, nowNs);
         waitingBytes -= drops ? weightBytes(proposal) : 0;
         return drops;
     }

@@ -16,7 +16,7 @@ import kv.transport.peer.TermProposalResult;
 
 /// Moves the proposals of this member and its clients from the [ProposalQueue] to the leader, and
 /// back into the queue if they are lost in a leader change. Confined to kvd-raft, except [#put].
-final class ProposalFlow {
+final class ProposalFlow implements LargeProposalWindow.LoadShedding {
 
     private final RaftNode node;
     private final RaftOutputs outputs;
@@ -38,7 +38,7 @@ final class ProposalFlow {
         this.outbox = outbox;
         this.registry = registry;
         this.windowSize = new WindowSize(registry.admission().limitBytes());
-        this.large = new LargeProposalWindow(outputs::engineBehind, this::shed, windowSize);
+        this.large = new LargeProposalWindow(outputs::engineBehind, this, windowSize);
         this.queue = new ProposalQueue(wakeup, large);
         this.waiting = new WaitingProposals(registry, outputs::timeout, this::onProposalFailed);
         this.selfId = node.status().id();
@@ -80,8 +80,13 @@ final class ProposalFlow {
         return taken - batch.size();
     }
 
-    /// See [LargeProposalWindow.LoadShedding#drops].
-    private boolean shed(PendingProposal proposal, long resultNs, long drainNs,
+    @Override
+    public boolean isInFlight(PendingProposal proposal) {
+        return registry.contains(proposal.id());
+    }
+
+    @Override
+    public boolean drops(PendingProposal proposal, long resultNs, long drainNs,
             PendingProposal newest, long nowNs) {
         if (!waiting.failIfGivenUp(proposal, nowNs) && registry.admission()
                 .checkWaiting(proposal, resultNs, drainNs, newest, nowNs).isPresent()) {

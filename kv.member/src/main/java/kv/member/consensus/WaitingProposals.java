@@ -14,7 +14,8 @@ import kv.member.consensus.command.ProposalRegistry;
 /// Decides when proposals without a result fail, or are made again. Confined to kvd-raft. See "Lost
 /// writes are proposed again" in `docs/internals/consensus.md`.
 ///
-/// 1. A proposal fails at its deadline.
+/// 1. A proposal fails at its deadline. If it has started late, it may still be under way, so it
+///    stays in the registry until it is applied or presumed lost.
 /// 2. When an entry of a later term is applied, a [repeatable][PendingProposal#repeatable()]
 ///    proposal is made again. Any other one fails shortly after that.
 /// 3. A proposal that its client has given up fails instead of entering the Raft core.
@@ -47,9 +48,13 @@ final class WaitingProposals {
 
     private void fail(PendingProposal proposal, KvException reason) {
         if (take(proposal)) {
-            proposal.refuse(reason);
-            failed.accept(proposal);
+            report(proposal, reason);
         }
+    }
+
+    private void report(PendingProposal proposal, KvException reason) {
+        proposal.refuse(reason);
+        failed.accept(proposal);
     }
 
     /// Called when an entry of this term has been applied.
@@ -91,8 +96,13 @@ final class WaitingProposals {
     /// make each attempt time out before its turn.
     void tick(long nowNs) {
         registry.forEach(proposal -> {
-            if (proposal.leaderTerm() == 0 && proposal.deadlineNs() - nowNs <= 0) {
+            if (proposal.leaderTerm() != 0 || proposal.deadlineNs() - nowNs > 0) {
+                return;
+            }
+            if (proposal.handedTerm() == 0 || proposal.isPresumedLost(nowNs)) {
                 fail(proposal, late(proposal));
+            } else if (proposal.claim()) {
+                report(proposal, late(proposal));
             }
         });
         if (ticksLeft > 0) {

@@ -119,6 +119,19 @@ class OverloadedWritesTest {
     }
 
     @Test
+    void oneShortDeadlineCostsNoOtherWrite() {
+        leader.stateMachine.pause();
+        List<ScriptedWrite> writes = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            writes.add(putLarge("a", i < 19 ? 1_000 : 6_000));
+        }
+        putLarge("impatient", 10);
+        writes.forEach(unused -> finishWindowAfter(50));
+
+        writes.forEach(write -> assertEquals(ScriptedWrite.APPLIED, write.outcome()));
+    }
+
+    @Test
     void aLongerBurstLosesOnlyItsExcess() {
         assertEquals(20, burst(30).stream()
                 .filter(write -> write.outcome().equals(ScriptedWrite.APPLIED)).count(), 1);
@@ -189,6 +202,42 @@ class OverloadedWritesTest {
         cluster.tick(ScriptedMember.TIMEOUT_TICKS - 8);
 
         assertEquals(ScriptedWrite.APPLIED, next.outcome());
+    }
+
+    @Test
+    void aWriteThatStartsLateKeepsItsRoomAfterItsTimeoutUntilItIsApplied() {
+        leader.stateMachine.pause();
+        leader.put("first", WINDOW_BYTES);
+        ScriptedWrite late = leader.put("late", WINDOW_BYTES);
+        finishWindowAfter(6_000);
+        ScriptedWrite next = leader.put("next", WINDOW_BYTES);
+        long lateIndex = leader.loop.commitIndex();
+
+        cluster.advanceClock(2_000 * MS);
+        late.assertFailedWith(ErrorCode.TIMEOUT);
+        assertEquals(lateIndex, leader.loop.commitIndex());
+
+        leader.stateMachine.resume();
+        cluster.runUntilIdle();
+        assertEquals(ScriptedWrite.APPLIED, next.outcome());
+        assertEquals(0, leader.registry.admission().usedBytes());
+    }
+
+    @Test
+    void aWriteThatStartsLateAndIsLostFreesItsRoomATimeoutAfterItsStart() {
+        cluster.drop(ScriptedCluster.Packet::isProposal);
+        follower.put("lost", WINDOW_BYTES);
+        cluster.tick(10);
+        follower.put("late and lost", WINDOW_BYTES);
+        cluster.tick(ScriptedMember.TIMEOUT_TICKS + 10);
+        cluster.heal();
+        ScriptedWrite next = follower.put("next", WINDOW_BYTES);
+        assertEquals(ScriptedWrite.WAITING, next.outcome());
+
+        cluster.tick(ScriptedMember.TIMEOUT_TICKS - 15);
+
+        assertEquals(ScriptedWrite.APPLIED, next.outcome());
+        assertEquals(0, follower.registry.admission().usedBytes());
     }
 
     @Test

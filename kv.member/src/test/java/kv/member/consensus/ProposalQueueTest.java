@@ -28,7 +28,7 @@ class ProposalQueueTest {
     private boolean engineBehind;
     private final WindowSize windowSize = new WindowSize(Long.MAX_VALUE);
     private final LargeProposalWindow large = new LargeProposalWindow(() -> engineBehind,
-            (proposal, resultNs, drainNs, newest, atNs) -> proposal.answered(), windowSize);
+            new NoShedding(), windowSize);
     private final ProposalQueue queue = new ProposalQueue(Wakeup.NONE, large);
     private long nowNs;
 
@@ -250,5 +250,19 @@ class ProposalQueueTest {
             batch.forEach(PendingProposal::claim);
         }
         assertEquals(List.of(1, 2, 4, 1), started);
+    }
+
+    private static final class NoShedding implements LargeProposalWindow.LoadShedding {
+
+        @Override
+        public boolean isInFlight(PendingProposal proposal) {
+            return !proposal.answered();
+        }
+
+        @Override
+        public boolean drops(PendingProposal proposal, long resultNs, long drainNs,
+                PendingProposal newest, long nowNs) {
+            return proposal.answered();
+        }
     }
 }

@@ -21,7 +21,7 @@ public final class PendingProposal implements Runnable {
 
     private final long id;
     private final CommandPayload payload;
-    private final Lifetime lifetime;
+    private Lifetime lifetime;
     private final Executor loop;
     private final Waiter waiter;
     private final AtomicBoolean answered = new AtomicBoolean();
@@ -35,7 +35,7 @@ public final class PendingProposal implements Runnable {
     /// Null unless the command was applied.
     private ApplyTurnTimes turn;
 
-    private record Lifetime(long startNs, long deadlineNs) {
+    private record Lifetime(long startNs, long deadlineNs, long lostNs) {
     }
 
     private record Handing(long term, boolean repeatable) {
@@ -57,7 +57,7 @@ public final class PendingProposal implements Runnable {
             Waiter waiter) {
         this.id = id;
         this.payload = payload;
-        this.lifetime = new Lifetime(startNs, deadlineNs);
+        this.lifetime = new Lifetime(startNs, deadlineNs, deadlineNs);
         this.loop = loop;
         this.waiter = waiter;
     }
@@ -94,6 +94,21 @@ public final class PendingProposal implements Runnable {
     static long timeLeftNs(CallContext call, long deadlineNs, long nowNs) {
         return Math.min(deadlineNs - nowNs,
                 call.deadlineNs() == Long.MAX_VALUE ? Long.MAX_VALUE : call.deadlineNs() - nowNs);
+    }
+
+    /// The time that was left at the arrival; see [#timeLeftNs(long)].
+    public long timeoutNs() {
+        return timeLeftNs(startNs());
+    }
+
+    /// Called on kvd-raft when a large proposal starts. Its wait does not count towards a loss.
+    public void onWindowEntered(long nowNs) {
+        lifetime = new Lifetime(startNs(), deadlineNs(), deadlineNs() + nowNs - startNs());
+    }
+
+    /// Whether the proposal has been under way for a whole request timeout. Called on kvd-raft.
+    public boolean isPresumedLost(long nowNs) {
+        return lifetime.lostNs() - nowNs <= 0;
     }
 
     WritePriority priority() {
@@ -139,7 +154,7 @@ public final class PendingProposal implements Runnable {
     /// [#handedTerm()] is applied. It must then be certainly lost, and a client must wait for it;
     /// see `docs/internals/consensus.md`. Called on kvd-raft.
     public boolean repeatable() {
-        return handing.repeatable() && call != null && !call.isCleanUp();
+        return handing.repeatable() && call != null && !call.isCleanUp() && !answered();
     }
 
     /// The term in which the raft core has accepted the proposal, 0 while it waits for a leader.

@@ -36,6 +36,11 @@ public final class ProposalRegistry {
         return proposal.claim() ? proposal : null;
     }
 
+    /// Whether a proposal is in flight. It may have timed out.
+    public boolean contains(long id) {
+        return waiting.containsKey(id);
+    }
+
     /// Calls `each` with every proposal.
     public void forEach(Consumer<PendingProposal> each) {
         waiting.values().forEach(each);

@@ -80,7 +80,7 @@ public final class Proposer {
         PendingProposal proposal = admit(call, command, waiter);
         var prepared = new CompletableFuture<Void>();
         prepared.thenRun(() -> raft.accept(proposal));
-        long waitNs = proposal.timeLeftNs(proposal.startNs()) / PREPARATION_DIVISOR;
+        long waitNs = proposal.timeoutNs() / PREPARATION_DIVISOR;
         clock.after(TimeUnit.NANOSECONDS.toMillis(waitNs), () -> prepared.complete(null));
         prepare.accept(prepared);
     }

@@ -11,6 +11,8 @@ public final class WriteAdmission {
     /// etcd's limit of entries that are committed and not yet applied.
     static final long MAX_BACKLOG = 5_000;
     private static final int RESERVED_SHARE = 8;
+    /// Equal timeouts reach a member a little shortened.
+    private static final double SIMILAR_TIMEOUT = 0.9;
 
     private final long limitBytes;
     private final AtomicLong inFlight = new AtomicLong();
@@ -56,9 +58,9 @@ public final class WriteAdmission {
                 ? refuse(Reason.APPLY_DEADLINE) : Optional.empty();
     }
 
-    /// Checks a large write while it waits. It is refused only if the queue outlasts its whole
-    /// timeout, and it cannot finish in time. If even the newest write clearly cannot, those that
-    /// have used half of their spare time give way too: they are the most likely to end too late.
+    /// Checks a large write while it waits. It is refused if it cannot finish in time. If even the
+    /// newest write clearly cannot, those that have used half of their spare time give way too:
+    /// they are the most likely to end too late.
     ///
     /// @param resultNs how long a write takes from its start to its result
     /// @param drainNs how long all started and waiting writes take
@@ -67,11 +69,11 @@ public final class WriteAdmission {
             PendingProposal newest, long nowNs) {
         long leftNs = write.timeLeftNs(nowNs);
         long waitedNs = nowNs - write.startNs();
-        long timeoutNs = waitedNs + leftNs;
-        // The started writes are half done on average.
-        boolean needsMargin =
-                drainNs - resultNs / 2 > Math.max(timeoutNs, newest.timeLeftNs(nowNs));
-        return write.priority() == WritePriority.NORMAL && drainNs > timeoutNs
+        long timeoutNs = write.timeoutNs();
+        // The started writes are half done on average. A shorter timeout proves no overload.
+        boolean needsMargin = newest.timeoutNs() >= SIMILAR_TIMEOUT * timeoutNs
+                && drainNs - resultNs / 2 > Math.max(timeoutNs, newest.timeLeftNs(nowNs));
+        return write.priority() == WritePriority.NORMAL
                 && leftNs - resultNs < (needsMargin ? waitedNs : 0)
                 ? refuse(Reason.QUEUE_DEADLINE) : Optional.empty();
     }

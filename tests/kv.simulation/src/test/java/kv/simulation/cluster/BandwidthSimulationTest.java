@@ -65,6 +65,11 @@ class BandwidthSimulationTest {
     }
 
     @Test
+    void aBurstWithoutDeadlinesLeavesNoOverloadBehind() {
+        assertDoesNotThrow(() -> new Run(1, PlantedBug.NONE).burst());
+    }
+
+    @Test
     void anOverloadedLinkKeepsItsRate() {
         assertDoesNotThrow(
                 () -> new Run(1, PlantedBug.NONE).overload(Bottleneck.LINK_AND_THREE_MEMBERS));
@@ -169,11 +174,17 @@ class BandwidthSimulationTest {
         private final Timeline timeline;
         private final Caller caller;
         private final List<Machine> targets;
+        private final long timeoutNs;
         private int sentCount;
         private int inTimeCount;
         private int failureCount;
 
         LargeWriters(Cluster cluster, List<Machine> targets) {
+            this(cluster, targets, DEADLINE_NS);
+        }
+
+        LargeWriters(Cluster cluster, List<Machine> targets, long timeoutNs) {
+            this.timeoutNs = timeoutNs;
             this.timeline = cluster.world().timeline();
             this.caller = new Caller(cluster);
             this.targets = targets;
@@ -213,7 +224,7 @@ class BandwidthSimulationTest {
             var request = PutRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8("large")).setValue(value).build();
             long sentNs = timeline.nowNs();
-            long deadlineNs = target.nowNs() + DEADLINE_NS;
+            long deadlineNs = target.nowNs() + timeoutNs;
             Consumer<Boolean> count = inTime -> {
                 inTimeCount += inTime ? 1 : 0;
                 failureCount += inTime ? 0 : 1;
@@ -222,7 +233,7 @@ class BandwidthSimulationTest {
             caller.call(target, (services, call, reply) -> services.find(KvService.class)
                             .orElseThrow().put(new ImpatientCall(call, deadlineNs), request, reply),
                     new Caller.Outcome<PutResponse>(
-                            _ -> count.accept(timeline.nowNs() - sentNs <= DEADLINE_NS),
+                            _ -> count.accept(timeline.nowNs() - sentNs <= timeoutNs),
                             _ -> count.accept(false)));
         }
     }
@@ -296,6 +307,21 @@ class BandwidthSimulationTest {
                 invariants.require(writers.failureCount() == 0 && writers.inTimeCount() > 2 * count,
                         "a load that can meet its deadlines meets them",
                         () -> writers.failureCount() + " fail, " + writers.inTimeCount() + " not");
+            });
+        }
+
+        /// A burst adds to a load below the capacity. Only the request timeout limits the puts.
+        void burst() {
+            steady.runScenario(() -> {
+                limitLinks();
+                var writers = new LargeWriters(cluster, List.of(leader), 60 * SECOND_NS);
+                writers.sendEvery(SECOND_NS / 5, 125);
+                writers.sendEvery(1, 100);
+                steady.runFor(20 * SECOND_NS, () -> { });
+                int before = writers.failureCount();
+                steady.runFor(5 * SECOND_NS, () -> { });
+                invariants.require(writers.failureCount() == before, "an overload ends",
+                        () -> writers.failureCount() - before + " puts still fail");
             });
         }
 
