@@ -167,7 +167,7 @@ final class LargeProposalWindow {
     private boolean drops(PendingProposal proposal, long nowNs) {
         long drainNs = ((windowBytes + waitingBytes) >> 10) * pace.kibTime().ns();
         // The window may have shrunk since the measurement, or may not fill again.
-        long windowNs = (Math.max(size.bytes(), weightBytes(proposal)) >> 10) * pace.kibTime().ns();
+        long windowNs = ((size.bytes() + weightBytes(proposal)) >> 10) * pace.kibTime().ns();
         long resultNs = Math.min(pace.resultTime().ns(), Math.min(windowNs, drainNs));
         boolean drops = shedding.drops(proposal, resultNs, drainNs, newest, nowNs);
         waitingBytes -= drops ? weightBytes(proposal) : 0;
