@@ -92,6 +92,9 @@ final class KeyWatch implements Live {
         try {
             return responses.take().orElseThrow(KeyWatch::ended);
         } catch (KvException failure) {
+            if (WatchService.LOGIN_ENDED.equals(failure.getMessage())) {
+                throw new KvException(ErrorCode.INVALID_AUTH_TOKEN);
+            }
             throw Cancellations.isCancellation(failure) ? ended() : failure;
         }
     }

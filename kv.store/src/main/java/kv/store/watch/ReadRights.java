@@ -3,6 +3,7 @@ package kv.store.watch;
 import java.util.function.Predicate;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.service.WatchService;
 import kv.store.range.Interval;
 
 /// What the client of a watch stream may read. Immutable. Streams compare these objects by their
@@ -14,10 +15,6 @@ public final class ReadRights {
     /// The rights of a client that is never restricted.
     public static final ReadRights UNRESTRICTED = new ReadRights(keys -> true);
 
-    /// Has etcd's prefix, by which the proxy tells a member's answer from a lost connection.
-    private static final String LOGIN_ENDED_TEXT = "etcdserver: authentication was enabled or the"
-            + " password was changed; log in and watch again";
-
     private final Predicate<Interval> readable;
 
     /// @param readable whether the client may read all keys of a range
@@ -27,13 +24,13 @@ public final class ReadRights {
 
     /// Whether a stream has ended with this error because of [#LOGIN_ENDED].
     public static boolean isLoginEnded(KvException error) {
-        return LOGIN_ENDED_TEXT.equals(error.getMessage());
+        return WatchService.LOGIN_ENDED.equals(error.getMessage());
     }
 
     /// After `UNAVAILABLE`, clients log in and resume their watches. Go's client would close a
     /// canceled watch in silence.
     static KvException loginEnded() {
-        return new KvException(StatusCode.UNAVAILABLE, LOGIN_ENDED_TEXT);
+        return new KvException(StatusCode.UNAVAILABLE, WatchService.LOGIN_ENDED);
     }
 
     boolean mayRead(Interval keys) {
