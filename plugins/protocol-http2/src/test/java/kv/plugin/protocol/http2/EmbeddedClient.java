@@ -23,8 +23,6 @@ final class EmbeddedClient {
         @Override
         protected void doWrite(ChannelOutboundBuffer socket) throws Exception {
             if (!socketFull) {
-                socketFull = fullAfterNextWrite;
-                fullAfterNextWrite = false;
                 super.doWrite(socket);
             }
         }
@@ -39,7 +37,6 @@ final class EmbeddedClient {
     final List<Integer> dataStreamIds = new ArrayList<>();
     boolean receivedGoAway;
     boolean socketFull;
-    private boolean fullAfterNextWrite;
 
     /// The client's view of one stream.
     static final class Call {
@@ -86,14 +83,6 @@ final class EmbeddedClient {
         if (channel.isActive()) {
             channel.writeInbound(Unpooled.wrappedBuffer(frame));
         }
-    }
-
-    /// Lets a full socket take what the server has queued for it, and nothing more.
-    void drainSocketOnce() {
-        socketFull = false;
-        fullAfterNextWrite = true;
-        channel.unsafe().flush();
-        exchangeFrames();
     }
 
     /// Advances the server's clock by this many seconds.
