@@ -289,6 +289,19 @@ class OverloadedWritesTest {
     }
 
     @Test
+    void aLargeUnlockIsNotRefusedInTheQueue() {
+        queueAfterWindows(200, 200);
+        var unlock = InternalRaftRequest.newBuilder();
+        unlock.getDeleteRangeBuilder().setKey(ByteString.copyFrom(new byte[WINDOW_BYTES]));
+        ScriptedWrite write =
+                leader.submit(waiter -> leader.proposer.propose(within(380), unlock, waiter));
+
+        finishWindowAfter(200);
+
+        assertEquals(ScriptedWrite.WAITING, write.outcome());
+    }
+
+    @Test
     void reliefLoginsChangesOfMembersAndOwnWritesAreNotRefused() {
         leader.applyWaitNs = 60_000 * MS;
         List<ScriptedWrite> writes = new ArrayList<>();

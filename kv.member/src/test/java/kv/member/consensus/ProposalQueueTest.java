@@ -155,13 +155,16 @@ class ProposalQueueTest {
 
     @Test
     void aProposalKeepsItsRoomUntilItIsKnownToBeLost() {
-        List<PendingProposal> flood = flood(LARGE, 2);
+        List<PendingProposal> flood = flood(LARGE, 3);
         batch();
         nowNs += 5_000 * MS;
         assertEquals(List.of(), batch());
 
         large.releaseLost();
         assertEquals(flood.subList(1, 2), batch());
+
+        flood.getFirst().claim();
+        assertEquals(List.of(), batch(), "its room is freed only once");
     }
 
     @Test

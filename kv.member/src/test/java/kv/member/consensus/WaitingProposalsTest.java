@@ -91,6 +91,21 @@ class WaitingProposalsTest {
     }
 
     @Test
+    void aLateWriteThatHasTimedOutIsNotRepeated() {
+        PendingProposal underWay = enter(1);
+        underWay.madeBy(ClientCall.unlimited(), WritePriority.NORMAL);
+        underWay.onWindowEntered(DEADLINE - 1);
+        underWay.handOver(2, true);
+        enter(2).onWindowEntered(DEADLINE - 1);
+
+        waiting.tick(DEADLINE);
+
+        assertEquals(2, outcomes.size());
+        assertEquals(1, registry.size(), "only one is under way");
+        assertEquals(List.of(), waiting.applied(3));
+    }
+
+    @Test
     void aLostWriteOfTheMemberItselfIsNotRepeated() {
         enter(1).handOver(2, true);
 
