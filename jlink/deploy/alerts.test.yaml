@@ -463,7 +463,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: kvd, instance: bad, severity: critical}
             exp_annotations:
-              summary: A majority has other data than this member, so it sends no snapshot. Replace it.
+              summary: A majority has other data than this member, so it serves no data. Replace it.
               runbook: docs/alerts.md#kvddatacontradicted
 
   - interval: 1m

@@ -379,7 +379,7 @@ groups:
         expr: kvd_data_contradicted{job=~"kvd|.*etcd.*"} == 1
         labels: {severity: critical}
         annotations:
-          summary: A majority has other data than this member, so it sends no snapshot. Replace it.
+          summary: A majority has other data than this member, so it serves no data. Replace it.
           runbook: docs/alerts.md#kvddatacontradicted
 
       - alert: KvdDiskTooSmall

@@ -184,8 +184,7 @@ public final class Member {
     }
 
     private LiveKeyComparison newKeyComparison() {
-        var comparison = new LiveKeyComparison(state.clusterId(), state.id(),
-                state.store()::liveKeyChecksums, state.cluster()::membership, world.network());
+        LiveKeyComparison comparison = quarantine.newKeyComparison(state.clusterId(), world.network());
         world.metrics().gauge("kvd_peers_with_different_keys", "The number of members whose"
                 + " revision or live keys differ from this member's after the same log entry.",
                 Map.of(), () -> comparison.differences().size());
@@ -406,8 +405,7 @@ public final class Member {
 
     /// The page [ChecksumPages#DIGESTS_PATH].
     public String digests() {
-        return ChecksumPages.digestsText(state.store().committer().hashes().digests(),
-                quarantine.isContradicted(), quarantine.isTrusted());
+        return quarantine.digestsPage();
     }
 
     /// The member's state, which the loops own.

@@ -35,9 +35,9 @@ import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
 import kv.member.loop.YieldingLoop;
 import kv.member.storage.snapshot.RetiredEngines;
-import kv.member.storage.snapshot.SnapshotGate;
 import kv.member.storage.snapshot.SnapshotInstall;
 import kv.member.storage.snapshot.SnapshotSender;
+import kv.member.upkeep.DataQuarantine;
 import kv.raft.RaftNode;
 import kv.raft.model.Entry;
 import kv.raft.model.HardState;
@@ -76,7 +76,7 @@ public final class MemberLoops {
     private final EngineLoop engine;
     private final Peers peers;
     private final RetiredEngines retired;
-    private final SnapshotGate snapshotGate;
+    private final DataQuarantine quarantine;
     private final Outputs outputs = new Outputs();
     /// Whether this is a replica that has not heard its leader for the longest election timeout.
     private final BooleanSupplier cutOff;
@@ -96,8 +96,8 @@ public final class MemberLoops {
     }
 
     MemberLoops(MemberState state, ServerConfig config, MemberEnvironment world, Wakeups wakeups,
-            SnapshotGate snapshotGate) {
-        this.snapshotGate = snapshotGate;
+            DataQuarantine quarantine) {
+        this.quarantine = quarantine;
         store = state.store();
         TimingConfig timing = config.timing();
         RecoveredLog recoveredLog = state.recoveredLog();
@@ -184,7 +184,7 @@ public final class MemberLoops {
             SnapshotInstall install, PeerLinks links, MemberState state, Clock clock) {
         SnapshotSender sender = new SnapshotSender(
                 new SnapshotSender.State(apply, state.store(), state.cluster()::membership),
-                links, raft::tell, snapshotGate, clock);
+                links, raft::tell, quarantine, clock);
         return new Peers.Snapshots() {
             @Override
             public void send(Message.InstallSnapshot wish) {
@@ -236,8 +236,8 @@ public final class MemberLoops {
         return outputs.install;
     }
 
-    SnapshotGate snapshotGate() {
-        return snapshotGate;
+    DataQuarantine quarantine() {
+        return quarantine;
     }
 
     /// The task that closes engines which a snapshot has replaced. It runs on the thread of the

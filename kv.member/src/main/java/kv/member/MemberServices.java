@@ -15,6 +15,7 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmType;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.report.IntegrityReport;
 import kv.api.service.AuthService;
 import kv.api.service.ClusterService;
 import kv.api.service.ElectionService;
@@ -174,7 +175,7 @@ public final class MemberServices {
                 timeoutNs);
         snapshots = new SnapshotStreams(loops.apply(), state.store(),
                 (task, refusal) -> pool.run(ReadLane.SNAPSHOT, task, refusal),
-                MemberMetrics.snapshots(world), loops.snapshotGate());
+                MemberMetrics.snapshots(world), loops.quarantine());
         leadership = newLeadership();
         priorityStepDown = new PriorityStepDown(leadership.priorities(), loops.raft()::tell,
                 this::probeVoters, config.timing().electionMs());
@@ -194,7 +195,7 @@ public final class MemberServices {
                 .with(ClusterService.class, cluster(reconfiguration, rules))
                 .with(MaintenanceService.class, maintenance())
                 .with(AuthService.class, new ReplicatedAuth(context, passwords, logins, survey))
-                .with(HealthService.class, new MemberHealth()));
+                .with(HealthService.class, new MemberHealth(loops.quarantine()::withholdsData)));
     }
 
     /// Adds locks and elections, which call the other services, and puts all behind the gate.
@@ -281,7 +282,7 @@ public final class MemberServices {
         return new AvailabilityCheck(
                 () -> !config.cluster().replica()
                         && state.cluster().membership().isLearner(state.id()),
-                () -> loops.reportedView().hasLeader(),
+                () -> loops.reportedView().hasLeader(), loops.quarantine()::withholdsData,
                 TimeUnit.MILLISECONDS.toNanos(config.timing().electionMs()));
     }
 
@@ -391,7 +392,7 @@ public final class MemberServices {
     private Leadership newLeadership() {
         var priorities = new LeaderPriorities(state.id(), config.timing().leaderPriority(),
                 () -> !growth.isReplaying() && loops.backlog() <= MAX_FIT_BACKLOG
-                        && loops.snapshotGate().refusal().isEmpty(),
+                        && !loops.quarantine().isContradicted(),
                 survey::preferences, survey::unreachedIds);
         loops.raft().setSuccessorRank(priorities::rank);
         return new Leadership(loops.raft(), state.cluster()::membership,
@@ -469,11 +470,16 @@ public final class MemberServices {
         MvccStore store = state.store();
         return new MemberMaintenance(context,
                 new StatusReport(context, loops.raft(), loops::reportedView, loops.engine(),
-                        state.alarms(), quota.quotaBytes(), room()::putRefusal),
+                        state.alarms(), quota.quotaBytes(), this::faults),
                 leadership, snapshots,
                 new StateHashes(context, loops.apply(), store, MemberMetrics.hashes(world),
                         MemberMetrics.keyHashes(world)),
                 new Defragmentation(context, loops.apply(), store, loops.engine()));
+    }
+
+    private List<String> faults() {
+        return Stream.concat(room().putRefusal().stream(), loops.quarantine().withholdsData()
+                ? Stream.of(IntegrityReport.DATA_WITHHELD) : Stream.empty()).toList();
     }
 
     /// All services, behind the gate.

@@ -131,6 +131,12 @@ public interface RunningMember extends AutoCloseable {
     ///     latest after the server's request timeout
     CompletableFuture<Void> probe(boolean serializable);
 
+    /// Whether the member serves no data, because a majority contradicts that data.
+    boolean withholdsData();
+
+    /// Whether a majority had contradicted the member's data before this process began.
+    boolean wasContradictedAtStart();
+
     /// Whether a snapshot from another member is replacing the state now.
     boolean isApplyingSnapshot();
 

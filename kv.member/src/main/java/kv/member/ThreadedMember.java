@@ -379,6 +379,16 @@ public final class ThreadedMember implements RunningMember {
     }
 
     @Override
+    public boolean withholdsData() {
+        return loops.quarantine().withholdsData();
+    }
+
+    @Override
+    public boolean wasContradictedAtStart() {
+        return loops.quarantine().wasContradictedAtStart();
+    }
+
+    @Override
     public boolean isApplyingSnapshot() {
         return loops.install().applying();
     }

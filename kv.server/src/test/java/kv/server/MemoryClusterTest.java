@@ -42,6 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MemoryClusterTest {
 
     private static final String ANY_PORT = "http://127.0.0.1:0";
+    private static final String WITHHELD = "kvd: this member serves no data";
+    private static final String ALL_KEYS = "{'key':'AA==','range_end':'AA==','serializable':true}";
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final MemoryNetwork network = new MemoryNetwork();
@@ -170,20 +172,74 @@ class MemoryClusterTest {
     }
 
     @Test
-    void aContradictedMemberStaysReadyAndSendsNoSnapshotUntilItIsTrusted() throws IOException {
-        String cluster = "--initial-cluster=a=memory://a,b=memory://b";
-        List.of("a", "b").forEach(name -> start(name, "memory://" + name, cluster));
-        members.forEach(TestServer::url);
-        members.removeLast().close();
-        Files.writeString(temp.resolve("b/member/verdict"), "contradicted 9\n");
-        TestServer member = start("b", "memory://b", cluster);
+    void aContradictedMemberServesNoDataUntilItIsTrusted() throws IOException {
+        TestServer member = restartWithVerdict(() -> { });
         await(member, "/readyz", "", " 200 ");
+        await(member, "/livez", "", " 200 ");
+        await(member, "/readyz?verbose", "", "[-]data_agreement failed");
+        await(member, "/health", "", "'health':'false'");
         await(member, "/metrics", "", "\nkvd_data_contradicted 1");
         await(member, "/kvd/integrity", "", "'contradicted':true");
-        await(member, "/v3/maintenance/snapshot", "{}", "sends no snapshot");
+        await(member, "/v3/maintenance/status", "{}", "'errors':['" + WITHHELD);
+        await(member, "/v3/maintenance/hashkv", "{}", "'hash'");
+        await(member, "/v3/cluster/member/list", "{}", "'members'");
+        for (String call : List.of("kv/range", "kv/put", "kv/txn", "watch", "lease/timetolive",
+                "lease/leases", "lease/keepalive", "lock/lock", "election/leader",
+                "election/observe", "auth/user/list", "maintenance/snapshot")) {
+            String response = member.ask("/v3/" + call, ALL_KEYS);
+            assertTrue(response.contains(WITHHELD), call + ": " + response);
+        }
+        await(members.getFirst(), "/v3/kv/put", "{'key':'YQ=='}", "'revision'");
+
         String report = member.ask("/kvd/trust-data", "{}", "Content-Type: application/json");
         assertTrue(report.contains("'contradicted':false,'trusted':true"), report);
         await(member, "/v3/maintenance/snapshot", "{}", "'blob'");
+        await(member, "/health", "", "'health':'true'");
+    }
+
+    @Test
+    void onlyRootListsAllKeysOfAContradictedMember() throws IOException {
+        TestServer member = restartWithVerdict(() -> {
+            for (String user : List.of("root", "ann")) {
+                change("user/add", "{'name':'" + user + "','password':'pw'}");
+            }
+            change("user/grant", "{'user':'root','role':'root'}");
+            change("enable", "{}");
+        });
+
+        assertTrue(rangeAs(member, "root", ALL_KEYS).contains(" 200 "));
+        assertTrue(rangeAs(member, "root", "{'key':'YQ=='}").contains(WITHHELD));
+        assertTrue(rangeAs(member, "ann", ALL_KEYS).contains(WITHHELD));
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /// Starts two members, and then the second one again with a stored verdict.
+    private TestServer restartWithVerdict(Step before) throws IOException {
+        String[] flags = {"--initial-cluster=a=memory://a,b=memory://b", "--bcrypt-cost=4"};
+        List.of("a", "b").forEach(name -> start(name, "memory://" + name, flags));
+        members.forEach(TestServer::url);
+        before.run();
+        members.removeLast().close();
+        Files.writeString(temp.resolve("b/member/verdict"), "contradicted 9\n");
+        return start("b", "memory://b", flags);
+    }
+
+    private void change(String call, String json) throws IOException {
+        await(members.getFirst(), "/v3/auth/" + call, json, " 200 ");
+    }
+
+    private static String rangeAs(TestServer member, String user, String json) throws IOException {
+        String login = "{'name':'" + user + "','password':'pw'}";
+        String[] response = {""};
+        Polling.await(() -> { // the member may be handing over the leadership
+            response[0] = member.ask("/v3/auth/authenticate", login);
+            return response[0].contains("'token'");
+        });
+        return member.ask("/v3/kv/range", json,
+                "Authorization: " + response[0].replaceAll("(?s).*'token':'([^']*).*", "$1"));
     }
 
     @Test

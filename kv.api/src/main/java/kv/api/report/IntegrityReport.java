@@ -20,6 +20,11 @@ public record IntegrityReport(long revision, List<String> different, boolean maj
         long missingBytes, long keptTombstoneBytes, List<KeyDifference> keyDifferences,
         EtcdAgreement etcdAgreement) {
 
+    /// Why a contradicted member refuses calls. Also one of the errors in its status.
+    public static final String DATA_WITHHELD = "kvd: this member serves no data, because a majority"
+            + " of the members has other data; use another member, and see Members differ in"
+            + " docs/recovery.md";
+
     /// Refuses a partial report, so that its member counts as one whose answer cannot be read.
     /// Members of release 0.7.0 and earlier send no `keyDifferences`.
     public IntegrityReport {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import kv.api.ErrorCode;
+import kv.api.report.IntegrityReport;
 import kv.client.call.Handshakes;
 
 /// The state of the cluster in one sentence, with what to do about it.
@@ -65,6 +66,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         membership(view, faults);
         leader(view, faults);
         alarms(view, faults);
+        withheldData(view, faults);
         if (view.leaderId() != 0) {
             reads(view, faults);
             voterReads(view, faults);
@@ -86,6 +88,18 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                     "Clients get different data from them. Check the endpoints. If a member has"
                             + " founded a cluster of its own, stop it, and replace it as"
                             + " docs/recovery.md describes."));
+        }
+    }
+
+    /// Precedes the failed reads, which it explains.
+    private static void withheldData(ClusterView view, List<Verdict> faults) {
+        String members = names(view.members().stream().filter(member -> member.status()
+                .filter(status -> status.getErrorsList().contains(IntegrityReport.DATA_WITHHELD))
+                .isPresent()).toList());
+        if (!members.isEmpty()) {
+            faults.add(new Verdict(Level.DEGRADED, "Reads and writes fail at " + members
+                    + ", whose data a majority contradicts.", "Send clients to the other members."
+                    + " Before you replace any, see Members differ in docs/recovery.md."));
         }
     }
 

@@ -75,9 +75,8 @@ public record DataSafety(
                     EtcdAgreementVerdict.of(member, report.etcdAgreement(), report.contradicted()));
         } else if (report.contradicted()) {
             found.add(new Verdict(Level.CONCERN, "A majority contradicts the data of " + member
-                    + ", so it gives up the leadership and sends no snapshot.", "Replace it. If its"
-                    + " data is the right one, see Members differ in docs/recovery.md.",
-                    List.of()));
+                    + ", so it serves no data.", "Replace it. If its data is the right one, see"
+                    + " Members differ in docs/recovery.md.", List.of()));
         }
         if (report.trusted()) {
             found.add(new Verdict(Level.CONCERN, "An operator trusts the data of " + member

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kv.api.pb.etcdserverpb.StatusResponse;
+import kv.api.report.IntegrityReport;
 import kv.client.cluster.Verdict.Level;
 import org.junit.jupiter.api.Test;
 
@@ -107,6 +108,15 @@ class VerdictTest {
         StatusResponse status = StatusResponse.newBuilder().setVersion("3.7.1")
                 .addErrors("etcdserver: mvcc: database space exceeded: it needs 70 MiB").build();
         assertVerdict(Level.DEGRADED, "Writes fail, reads work: it needs 70 MiB.",
+                view(List.of(new MemberView(1, "m1", false, List.of("http://127.0.0.1:1"),
+                        Optional.of(status), Optional.empty()))));
+    }
+
+    @Test
+    void namesAMemberThatWithholdsItsData() {
+        StatusResponse status = StatusResponse.newBuilder().setVersion("3.7.1")
+                .addErrors(IntegrityReport.DATA_WITHHELD).build();
+        assertVerdict(Level.DEGRADED, "Reads and writes fail at m1, whose data a majority",
                 view(List.of(new MemberView(1, "m1", false, List.of("http://127.0.0.1:1"),
                         Optional.of(status), Optional.empty()))));
     }

@@ -106,8 +106,7 @@ class DataSafetyTest {
 
     @Test
     void aMemberTellsTheVerdictOnItsData() {
-        assertEquals(List.of("A majority contradicts the data of m1, so it gives up the leadership"
-                        + " and sends no snapshot.",
+        assertEquals(List.of("A majority contradicts the data of m1, so it serves no data.",
                 "An operator trusts the data of m1, whatever the others have."),
                 Stream.of("contradicted", "trusted").map(field -> ReportJson.read(
                         "{revision: 0, different: [], majority: true, logDamaged: false, " + field

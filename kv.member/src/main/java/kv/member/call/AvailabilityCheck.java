@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.method.MaintenanceMethods;
@@ -22,6 +23,8 @@ import kv.member.loop.Loop;
 /// - A client can require that the member has a leader (metadata `hasleader`). Without a leader,
 ///   its calls are refused. Its open streams are ended after three election timeouts without a
 ///   leader, so that it can switch to another member.
+/// - A member whose data is contradicted serves only the calls of [DataWithholding], and ends its
+///   streams.
 /// - A stopped member serves nothing. A program that embeds it may still have its services.
 ///
 /// Any thread calls the checks; one thread runs the loop.
@@ -32,19 +35,25 @@ public final class AvailabilityCheck implements Loop {
 
     private final BooleanSupplier isLearner;
     private final BooleanSupplier hasLeader;
+    private final BooleanSupplier withholdsData;
     private final long electionTimeoutNs;
-    private final Map<CallContext, Consumer<KvException>> streams = new ConcurrentHashMap<>();
+    private final Map<CallContext, OpenStream> streams = new ConcurrentHashMap<>();
     private long nextCheckNs;
     private int leaderlessCheckCount;
     private volatile boolean stopped;
 
+    private record OpenStream(Consumer<KvException> revoked, boolean requiresLeader) {
+    }
+
     /// @param isLearner returns whether this member is a learner and no replica
     /// @param hasLeader returns whether this member knows a leader
+    /// @param withholdsData returns whether this member must not serve its data
     /// @param electionTimeoutNs the election timeout in nanoseconds
     public AvailabilityCheck(BooleanSupplier isLearner, BooleanSupplier hasLeader,
-            long electionTimeoutNs) {
+            BooleanSupplier withholdsData, long electionTimeoutNs) {
         this.isLearner = isLearner;
         this.hasLeader = hasLeader;
+        this.withholdsData = withholdsData;
         this.electionTimeoutNs = electionTimeoutNs;
     }
 
@@ -61,6 +70,12 @@ public final class AvailabilityCheck implements Loop {
         }
     }
 
+    /// Whether a call needs data that this member must not serve. Unlike the other checks, this one
+    /// also applies to each step of a lock or an election, which may have waited for long.
+    boolean withholds(TrackedCall call) {
+        return withholdsData.getAsBoolean() && !call.internal() && !DataWithholding.isServed(call);
+    }
+
     private static boolean servedByLearner(TrackedCall call) {
         return switch (call.request()) {
             case StatusRequest request -> true;
@@ -72,15 +87,15 @@ public final class AvailabilityCheck implements Loop {
         };
     }
 
-    /// Registers a stream that requires a leader, to end it when this member has had no leader for
-    /// three election timeouts.
+    /// Registers a stream, to end it when this member withholds its data, or has lacked a required
+    /// leader for three election timeouts.
     ///
     /// @return the action that unregisters the stream; must be run when the stream has ended
-    Runnable endOnLeaderLoss(CallContext call, Consumer<KvException> revoked) {
-        if (!requiresLeader(call)) {
+    Runnable endWhenUnavailable(TrackedCall call, Consumer<KvException> revoked) {
+        if (call.internal()) {
             return () -> { };
         }
-        streams.put(call, revoked);
+        streams.put(call, new OpenStream(revoked, call.isExternal() && requiresLeader(call)));
         return () -> streams.remove(call);
     }
 
@@ -90,6 +105,9 @@ public final class AvailabilityCheck implements Loop {
 
     @Override
     public int doWork(long nowNs) {
+        if (withholdsData.getAsBoolean()) {
+            endStreams(stream -> true, DataWithholding.refusal());
+        }
         if (nextCheckNs == 0) {
             nextCheckNs = nowNs + electionTimeoutNs;
         }
@@ -99,15 +117,17 @@ public final class AvailabilityCheck implements Loop {
         nextCheckNs = nowNs + electionTimeoutNs;
         leaderlessCheckCount = hasLeader.getAsBoolean() ? 0 : leaderlessCheckCount + 1;
         if (leaderlessCheckCount >= MAX_LEADERLESS_CHECKS) {
-            streams.forEach(this::end);
+            endStreams(OpenStream::requiresLeader, new KvException(ErrorCode.NO_LEADER));
         }
         return 0;
     }
 
-    private void end(CallContext call, Consumer<KvException> revoked) {
-        if (streams.remove(call, revoked)) {
-            call.loop().execute(() -> revoked.accept(new KvException(ErrorCode.NO_LEADER)));
-        }
+    private void endStreams(Predicate<OpenStream> condition, KvException reason) {
+        streams.forEach((call, stream) -> {
+            if (condition.test(stream) && streams.remove(call, stream)) {
+                call.loop().execute(() -> stream.revoked().accept(reason));
+            }
+        });
     }
 
     @Override

@@ -26,6 +26,7 @@ import kv.api.service.CallContext;
 import kv.member.log.InternalErrorText;
 import kv.member.log.Log;
 import kv.store.auth.AccessCheck;
+import kv.store.auth.Account;
 import kv.store.auth.AuthState;
 import kv.store.mvcc.ReadView;
 
@@ -106,6 +107,11 @@ public record CallAuthorizer(CallerIdentifier callers, Supplier<ReadView> view, 
         if (now.users().enabled()) {
             require(call, () -> now.access(callers.identify(call)));
         }
+    }
+
+    /// Whether authentication is on, and the [identified][#identify] caller has the role `root`.
+    boolean isLoggedInAsRoot(TrackedCall call) {
+        return view.get().users().account(call.user()).filter(Account::root).isPresent();
     }
 
     /// Returns whether the caller would still pass [#check], with the login that it has now.

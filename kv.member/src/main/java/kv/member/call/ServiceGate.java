@@ -39,6 +39,10 @@ public record ServiceGate(Clock clock, CallAuthorizer authorizer, ClientVersionC
         if (call.isExternal()) {
             availability.check(call);
         }
+        if (availability.withholds(call)
+                && !(DataWithholding.isComparison(call) && authorizer.isLoggedInAsRoot(call))) {
+            throw DataWithholding.refusal();
+        }
         authorizer.check(call);
         if (served && call.isExternal()) {
             limits.admit(call);
@@ -85,13 +89,13 @@ public record ServiceGate(Clock clock, CallAuthorizer authorizer, ClientVersionC
         }
     }
 
-    /// Registers a stream, to end it when the leader that it requires is gone, or when its token
+    /// Registers a stream, to end it when this member can no longer serve it, or when its token
     /// becomes invalid.
     ///
     /// @param revoked ends the stream, on its event loop
     /// @return the action that unregisters the stream; must be run when the stream has ended
     Runnable superviseStream(TrackedCall call, Consumer<KvException> revoked) {
-        return authorizer.endOnInvalidToken(call, revoked,
-                call.isExternal() ? availability.endOnLeaderLoss(call, revoked) : () -> { });
+        return authorizer.endOnInvalidToken(
+                call, revoked, availability.endWhenUnavailable(call, revoked));
     }
 }

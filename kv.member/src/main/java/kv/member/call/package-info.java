@@ -8,7 +8,8 @@
 /// | [RequestCleaner] | drops unknown fields, and refuses what members would decode differently |
 /// | [CallAuthorizer] | waits for the login, identifies the caller and checks its rights |
 /// | [ClientVersionCounter] | counts calls by the version of their client |
-/// | [AvailabilityCheck] | refuses what a learner or a member without a leader cannot serve |
+/// | [AvailabilityCheck] | refuses what a learner, or a member without a leader, cannot serve |
+/// | [DataWithholding] | lists what a member with contradicted data still serves |
 /// | `limit` | refuses users and addresses that have used up their limits |
 ///
 /// | Observer | |

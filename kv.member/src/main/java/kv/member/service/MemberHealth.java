@@ -1,5 +1,6 @@
 package kv.member.service;
 
+import java.util.function.BooleanSupplier;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.health.HealthCheckRequest;
@@ -12,10 +13,10 @@ import kv.api.service.HealthService;
 import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 
-/// `grpc.health.v1.Health`: always reports `SERVING`, like etcd. A member without a leader still
-/// serves serializable reads and watches; if it reported an error, clients would disconnect from
-/// all members during every election. Any thread.
-public final class MemberHealth implements HealthService {
+/// `grpc.health.v1.Health`: reports `SERVING`, like etcd, unless the member withholds its data. A
+/// member without a leader still serves serializable reads and watches; if it reported an error,
+/// clients would disconnect from all members during every election. Any thread.
+public record MemberHealth(BooleanSupplier withholdsData) implements HealthService {
 
     @Override
     public void check(
@@ -23,11 +24,11 @@ public final class MemberHealth implements HealthService {
         if (!request.getService().isEmpty()) {
             throw new KvException(StatusCode.NOT_FOUND, "unknown service");
         }
-        reply.complete(answer(ServingStatus.SERVING));
+        reply.complete(answer(status()));
     }
 
-    /// Sends the status once and keeps the stream open. Nothing follows, because the status never
-    /// changes.
+    /// Sends the status once and keeps the stream open. Nothing follows: the gate ends and refuses
+    /// this stream like any other while the member withholds its data.
     @Override
     public void watch(
             CallContext call, HealthCheckRequest request, ReplyStream<HealthCheckResponse> reply) {
@@ -40,7 +41,11 @@ public final class MemberHealth implements HealthService {
     public void list(
             CallContext call, HealthListRequest request, Reply<HealthListResponse> reply) {
         reply.complete(HealthListResponse.newBuilder()
-                .putStatuses("", answer(ServingStatus.SERVING)).build());
+                .putStatuses("", answer(status())).build());
+    }
+
+    private ServingStatus status() {
+        return withholdsData.getAsBoolean() ? ServingStatus.NOT_SERVING : ServingStatus.SERVING;
     }
 
     private static HealthCheckResponse answer(ServingStatus status) {

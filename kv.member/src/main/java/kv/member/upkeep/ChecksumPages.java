@@ -1,7 +1,6 @@
 package kv.member.upkeep;
 
 import com.google.gson.Gson;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -23,8 +22,7 @@ public final class ChecksumPages {
 
     private static final int HTTP_OK = 200;
     private static final int DIGEST_FIELD_COUNT = 3;
-    private static final long CONTRADICTED_MARK = 1;
-    private static final long TRUSTED_MARK = 2;
+    private static final CompactionDigest NO_DIGEST = new CompactionDigest(0, 0, 0);
 
     private ChecksumPages() {
     }
@@ -37,16 +35,15 @@ public final class ChecksumPages {
                     hash.compactRevision()}).toArray(long[][]::new));
     }
 
-    /// The JSON page for these digests: for each, an array of value, compact revision and revision.
-    /// A member that a majority contradicts appends a 1 to each array, which kvd 0.4.0 ignores. A
-    /// member that an operator trusts appends a 2, which kvd 0.5.0 ignores too.
-    public static String digestsText(List<CompactionDigest> digests, boolean contradicted,
-            boolean trusted) {
-        long mark = contradicted ? CONTRADICTED_MARK : TRUSTED_MARK;
-        return new Gson().toJson(digests.stream().map(digest -> Arrays.copyOf(
-                new long[] {digest.value(), digest.compactRevision(), digest.revision(), mark},
-                contradicted || trusted ? DIGEST_FIELD_COUNT + 1 : DIGEST_FIELD_COUNT))
-                .toArray(long[][]::new));
+    /// The JSON page for these digests: for each, an array of value, compact revision, revision and
+    /// the member's [DataMark]. A member with a mark but without digests sends one of zeros.
+    static String digestsText(List<CompactionDigest> digests, DataMark mark) {
+        long code = (mark.isDoubted() ? DataMark.CONTRADICTED : mark).code;
+        return new Gson().toJson(
+                (digests.isEmpty() && mark != DataMark.NONE ? List.of(NO_DIGEST) : digests).stream()
+                        .map(digest -> new long[] {
+                            digest.value(), digest.compactRevision(), digest.revision(), code})
+                        .toArray(long[][]::new));
     }
 
     /// Fetches the hashes and digests of a member. A page that it does not serve, or not in time,
@@ -62,9 +59,10 @@ public final class ChecksumPages {
                 parse(page, row -> row.length > DIGEST_FIELD_COUNT ? row[DIGEST_FIELD_COUNT] : 0);
         return CompletableFuture.allOf(hashes, digests, marks)
                 .thenApply(nothing -> new DigestMonitor.MemberChecksums(
-                        member, hashes.join(), digests.join(), voter,
-                        marks.join().contains(CONTRADICTED_MARK),
-                        marks.join().contains(TRUSTED_MARK)));
+                        member, hashes.join(),
+                        digests.join().stream().filter(one -> !one.equals(NO_DIGEST)).toList(),
+                        voter, marks.join().contains(DataMark.CONTRADICTED.code),
+                        marks.join().contains(DataMark.TRUSTED.code)));
     }
 
     private static <T> CompletableFuture<List<T>> parse(

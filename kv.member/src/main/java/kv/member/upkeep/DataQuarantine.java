@@ -2,13 +2,22 @@ package kv.member.upkeep;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.member.cluster.Membership;
+import kv.member.cluster.peer.Network;
 import kv.member.log.Log;
 import kv.member.loop.Clock;
 import kv.member.loop.Loop;
@@ -18,8 +27,8 @@ import kv.store.engine.CompactionHashes;
 import kv.store.file.FileAccess;
 import kv.store.mvcc.MvccStore;
 
-/// Keeps the [DataVerdict] on this member's data, and refuses to send snapshots while a majority
-/// contradicts that data. The package documentation has the rules.
+/// Keeps the [DataVerdict] on this member's data, and decides whether the member serves that data
+/// and sends snapshots. The package documentation has the rules.
 ///
 /// Any thread; the lock of the instance guards changes of the verdict. The loop writes these
 /// changes to disk, on a thread that may block.
@@ -37,6 +46,11 @@ public final class DataQuarantine implements SnapshotGate, Loop {
     /// another instance, which shows that the state was replaced.
     private volatile CompactionHashes judgedHashes;
     private volatile KnownDataVerdicts knownVerdicts = KnownDataVerdicts.NONE;
+    /// The last mark of each other member that has sent one.
+    private final Map<Long, DataMark> marksByMemberId = new ConcurrentHashMap<>();
+    /// The number of comparisons that are being repeated because they have contradicted the data.
+    private final AtomicInteger suspicionCount = new AtomicInteger();
+    private final boolean contradictedAtStart;
     private long loggedDisputeRevision;
     /// The verdict that was last written to disk. Confined to the loop.
     private DataVerdict storedVerdict;
@@ -58,9 +72,17 @@ public final class DataQuarantine implements SnapshotGate, Loop {
         comparisons = new DataComparisons(dependencies.peers(), this::isContradicted);
         storedVerdict = verdict;
         judgedHashes = localHashes();
-        if (isContradicted()) {
+        contradictedAtStart = isContradicted();
+        if (contradictedAtStart) {
             logContradiction();
         }
+    }
+
+    /// Creates the comparison of the live keys, whose results change the verdict.
+    public LiveKeyComparison newKeyComparison(long clusterId, Network network) {
+        return new LiveKeyComparison(clusterId, dependencies.peers().selfId(),
+                dependencies.store()::liveKeyChecksums, dependencies.peers()::membership, network,
+                new KeyJudge());
     }
 
     Dependencies dependencies() {
@@ -70,6 +92,42 @@ public final class DataQuarantine implements SnapshotGate, Loop {
     /// Whether a majority of the voters agrees on data that differs from this member's.
     public boolean isContradicted() {
         return verdict.kind() == DataVerdict.Kind.CONTRADICTED;
+    }
+
+    /// Whether the member was contradicted before this process began.
+    public boolean wasContradictedAtStart() {
+        return contradictedAtStart;
+    }
+
+    /// Whether this member must not serve its data to clients.
+    ///
+    /// No comparison contradicts a majority of the voters. But the contradicted voters become one
+    /// if enough others are removed. Only half of the voters then withhold their data: those with
+    /// the lowest ids.
+    public boolean withholdsData() {
+        if (!isContradicted() || dependencies.leadsAsSoleVoter().getAsBoolean()) {
+            return false;
+        }
+        long selfId = dependencies.peers().selfId();
+        Membership members = dependencies.peers().membership();
+        long earlierCount = marksByMemberId.entrySet().stream()
+                .filter(other -> other.getValue() == DataMark.CONTRADICTED).map(Map.Entry::getKey)
+                .filter(id -> members.isVoter(id) && Long.compareUnsigned(id, selfId) < 0).count();
+        return !members.isVoter(selfId) || earlierCount < Math.max(1, members.voters().size() / 2);
+    }
+
+    /// The page [ChecksumPages#DIGESTS_PATH].
+    public String digestsPage() {
+        return ChecksumPages.digestsText(localHashes().digests(), mark());
+    }
+
+    private DataMark mark() {
+        boolean suspected = suspicionCount.get() > 0; // first, since it ends after its verdict
+        return switch (verdict.kind()) {
+            case CLEAR -> suspected ? DataMark.SUSPECTED : DataMark.NONE;
+            case CONTRADICTED -> DataMark.CONTRADICTED;
+            case TRUSTED -> DataMark.TRUSTED;
+        };
     }
 
     /// Whether an operator has declared this member's data correct.
@@ -83,11 +141,13 @@ public final class DataQuarantine implements SnapshotGate, Loop {
     }
 
     /// Updates the verdict after a majority of the voters, which run etcd, has sent the same hash.
+    /// That needs no second comparison, because such a majority never withholds its data.
     ///
     /// @param compared the compaction hashes of the state that was compared
     /// @param agrees whether this member has that hash too
     public void onMajorityOfEtcd(CompactionHashes compared, long revision, boolean agrees) {
-        updateVerdict(compared, new VoterChecksums.Majority(revision, agrees));
+        updateVerdict(compared,
+                last -> last.afterComparison(new VoterChecksums.Majority(revision, agrees)));
         rememberLocalVerdict();
     }
 
@@ -112,7 +172,7 @@ public final class DataQuarantine implements SnapshotGate, Loop {
                     Math.max(verdict.revision(), dependencies.store().view().compactRevision()));
             rememberLocalVerdict();
         }
-        LOG.warn("an operator trusts this member's data, so it may lead and send snapshots"
+        LOG.warn("an operator trusts this member's data, so it serves that data and may lead"
                 + " whatever the others have");
         if (!file.write(() -> verdict)) {
             throw new KvException(StatusCode.INTERNAL, "kvd: the data is trusted only until a"
@@ -175,13 +235,45 @@ public final class DataQuarantine implements SnapshotGate, Loop {
         if (self.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        return ask.apply(own).thenApply(all -> {
-            var witnesses = new VoterChecksums(self.get(), all);
-            witnesses.majority().ifPresent(majority -> updateVerdict(own, majority));
-            rememberVerdicts(witnesses, appliedIndex);
-            comparisons.onCompared(all);
-            return Optional.of(witnesses);
+        return judge(own,
+                () -> ask.apply(own).thenApply(all -> new VoterChecksums(self.get(), all)),
+                (witnesses, last) -> witnesses.majority().map(last::afterComparison).orElse(last))
+                .thenApply(witnesses -> {
+                    rememberVerdicts(witnesses, appliedIndex);
+                    comparisons.onCompared(witnesses.all());
+                    return Optional.of(witnesses);
+                });
+    }
+
+    /// Runs a comparison, and updates the verdict. Before a contradiction begins, the member shows
+    /// the others that it is suspected, and compares again. So of two members that are judged at
+    /// the same time, at least one sees that the other is no witness.
+    ///
+    /// @param compared the compaction hashes of the state that is compared
+    /// @param next derives the next verdict from the comparison's result and the last verdict
+    private <T> CompletableFuture<T> judge(CompactionHashes compared,
+            Supplier<CompletableFuture<T>> comparison,
+            BiFunction<T, DataVerdict, DataVerdict> next) {
+        return comparison.get().thenCompose(first -> {
+            if (updateUnlessContradictionBegins(compared, last -> next.apply(first, last))) {
+                return CompletableFuture.completedFuture(first);
+            }
+            suspicionCount.incrementAndGet();
+            return comparison.get().thenApply(second -> {
+                updateVerdict(compared, last -> next.apply(second, last));
+                return second;
+            }).whenComplete((second, failure) -> suspicionCount.decrementAndGet());
         });
+    }
+
+    private synchronized boolean updateUnlessContradictionBegins(
+            CompactionHashes compared, UnaryOperator<DataVerdict> change) {
+        resetIfStateReplaced();
+        if (isClear() && change.apply(verdict).kind() == DataVerdict.Kind.CONTRADICTED) {
+            return false;
+        }
+        updateVerdict(compared, change);
+        return true;
     }
 
     /// Like [#compare()], but asks the learners too, and asks even if this member has nothing to
@@ -207,10 +299,10 @@ public final class DataQuarantine implements SnapshotGate, Loop {
                 dependencies.store().view().appliedIndex()));
     }
 
-    private synchronized void updateVerdict(CompactionHashes compared,
-            VoterChecksums.Majority majority) {
+    private synchronized void updateVerdict(
+            CompactionHashes compared, UnaryOperator<DataVerdict> change) {
         resetIfStateReplaced();
-        DataVerdict next = verdict.afterComparison(majority);
+        DataVerdict next = change.apply(verdict);
         if (compared != judgedHashes || next.equals(verdict)) {
             return;
         }
@@ -224,8 +316,8 @@ public final class DataQuarantine implements SnapshotGate, Loop {
     }
 
     private void logContradiction() {
-        LOG.error("a majority of the members contradicts this member's data; it gives up the"
-                + " leadership and sends no snapshot", "revision", verdict.revision(),
+        LOG.error("a majority of the members contradicts this member's data; it serves no data,"
+                + " and gives up the leadership", "revision", verdict.revision(),
                 "next-step", NEXT_STEP);
     }
 
@@ -276,6 +368,30 @@ public final class DataQuarantine implements SnapshotGate, Loop {
         if (now != storedVerdict) {
             storedVerdict = now;
             file.write(() -> verdict);
+        }
+    }
+
+    private final class KeyJudge implements LiveKeyComparison.Judge {
+
+        @Override
+        public DataMark mark() {
+            return DataQuarantine.this.mark();
+        }
+
+        /// A new mark begins a comparison, from which the backup and the events learn of it.
+        @Override
+        public void onMark(long memberId, DataMark mark) {
+            marksByMemberId.keySet().removeIf(id -> dependencies.peers().name(id).isEmpty());
+            DataMark last = marksByMemberId.put(memberId, mark);
+            if (mark != Objects.requireNonNullElse(last, DataMark.NONE)) {
+                compareWithAll();
+            }
+        }
+
+        @Override
+        public void judgeKeys(Supplier<CompletableFuture<OptionalLong>> round) {
+            judge(localHashes(), round, (revision, last) -> revision.isPresent()
+                    ? last.afterDifferentKeys(revision.getAsLong()) : last);
         }
     }
 }

@@ -45,7 +45,7 @@ public final class IntegrityChecks {
                 + " members whose digest of a compaction differs from that of the others.",
                 Map.of(), () -> digestMonitor.result().differingMembers().size());
         metrics.gauge("kvd_data_contradicted", "1 while a majority of the voters has other data"
-                + " than this member, which then gives up the leadership and sends no snapshot.",
+                + " than this member, which then serves no data and gives up the leadership.",
                 Map.of(), () -> quarantine.isContradicted() ? 1 : 0);
         fileVerification = Optional.of(config.filesNs()).filter(ns -> ns > 0)
                 .map(ns -> new FileVerification(ns, verified, metrics));

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import kv.api.report.KeyDifference;
@@ -22,16 +24,15 @@ import kv.transport.peer.client.PeerRequest;
 /// Compares this member's revision and live keys with those of each other member, at an equal log
 /// index. Every member compares, because the leader may run etcd or an earlier release.
 ///
-/// The comparison only reports, and calls neither side wrong: after a restore, the majority may
-/// have the wrong data. A peer that does not respond keeps its previous result, so that a timeout
-/// does not hide a difference.
+/// It reports each difference, and passes each [LiveKeysRound] to its [Judge]. In the report, a
+/// peer that does not respond keeps its previous result, so that a timeout hides no difference.
 ///
 /// The loop runs on one thread. Responses arrive on other threads, and the lock guards the results.
 public final class LiveKeyComparison implements Loop {
 
     private static final Log LOG = Log.of(LiveKeyComparison.class);
     /// The pause doubles after each round. It begins short, because an operator checks the status
-    /// right after a restore.
+    /// right after a restore. It stays short at a contradicted member, which must know who else is.
     private static final long FIRST_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_PAUSE_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long TIMEOUT_MS = 10_000;
@@ -43,9 +44,25 @@ public final class LiveKeyComparison implements Loop {
     private final Supplier<LiveKeyChecksums> checksums;
     private final Supplier<Membership> membership;
     private final Network network;
+    private final Judge judge;
     private final Map<Long, Result> resultsByPeerId = new HashMap<>();
     private long pauseNs = FIRST_PAUSE_NS;
     private long nextRoundNs = Long.MAX_VALUE;
+
+    /// Keeps the verdict on this member's data.
+    interface Judge {
+
+        /// What this member tells the others about its data.
+        DataMark mark();
+
+        /// Called with each mark that another member has sent.
+        void onMark(long memberId, DataMark mark);
+
+        /// Runs a round, or several, and updates the verdict.
+        ///
+        /// @param round begins a round, and returns its [LiveKeysRound#result()]
+        void judgeKeys(Supplier<CompletableFuture<OptionalLong>> round);
+    }
 
     /// Two samples of the same index.
     ///
@@ -58,8 +75,9 @@ public final class LiveKeyComparison implements Loop {
     }
 
     /// @param checksums returns the checksums of this member's current state
-    public LiveKeyComparison(long clusterId, long selfId, Supplier<LiveKeyChecksums> checksums,
-            Supplier<Membership> membership, Network network) {
+    LiveKeyComparison(long clusterId, long selfId, Supplier<LiveKeyChecksums> checksums,
+            Supplier<Membership> membership, Network network, Judge judge) {
+        this.judge = judge;
         this.clusterId = clusterId;
         this.selfId = selfId;
         this.checksums = checksums;
@@ -69,7 +87,7 @@ public final class LiveKeyComparison implements Loop {
 
     /// This member's [LiveKeysPage]. Any thread.
     public String page() {
-        return LiveKeysPage.format(clusterId, selfId, checksums.get().samples());
+        return new LiveKeysPage(judge.mark(), checksums.get().samples()).format(clusterId, selfId);
     }
 
     /// One difference for each current member whose data differs from the local data. Any thread.
@@ -95,13 +113,14 @@ public final class LiveKeyComparison implements Loop {
 
     @Override
     public int doWork(long nowNs) {
-        if (nextRoundNs == Long.MAX_VALUE) {
-            nextRoundNs = nowNs + pauseNs;
+        long longestNs = judge.mark().isDoubted() ? FIRST_PAUSE_NS : pauseNs;
+        if (nextRoundNs == Long.MAX_VALUE || nextRoundNs - nowNs > longestNs) {
+            nextRoundNs = nowNs + longestNs;
         } else if (nextRoundNs - nowNs <= 0) {
             pauseNs = Math.min(2 * pauseNs, MAX_PAUSE_NS);
             nextRoundNs = nowNs + pauseNs;
             forgetRemovedMembers();
-            askPeers();
+            judge.judgeKeys(this::askPeers);
         }
         return 0;
     }
@@ -115,24 +134,39 @@ public final class LiveKeyComparison implements Loop {
         resultsByPeerId.keySet().removeIf(id -> membership.get().find(id).isEmpty());
     }
 
-    private void askPeers() {
-        for (MemberRow peer : membership.get().members()) {
-            if (peer.id() != selfId && !peer.peerUrls().isEmpty()) {
-                network.askAny(peer.peerUrls().stream().map(URI::create).toList(),
+    private CompletableFuture<OptionalLong> askPeers() {
+        Membership members = membership.get();
+        Optional<MemberRow> self = members.find(selfId);
+        if (self.isEmpty()) {
+            return CompletableFuture.completedFuture(OptionalLong.empty());
+        }
+        var round = new LiveKeysRound(self.get(), members, checksums.get());
+        CompletableFuture.allOf(members.members().stream()
+                .filter(peer -> peer.id() != selfId && !peer.peerUrls().isEmpty())
+                .map(peer -> network.askAny(peer.peerUrls().stream().map(URI::create).toList(),
                                 url -> PeerRequest.get(url, LiveKeysPage.PATH, TIMEOUT_MS))
-                        .thenAccept(answer -> onAnswer(peer, answer));
-            }
+                        .thenAccept(answer -> onAnswer(peer, answer, round)))
+                .toArray(CompletableFuture[]::new)).whenComplete((all, failure) -> round.onEnd());
+        return round.result();
+    }
+
+    private void onAnswer(MemberRow peer, PeerAnswer answer, LiveKeysRound round) {
+        if (answer.status() == HTTP_NOT_FOUND) {
+            // The peer runs etcd or an earlier release now, so no comparison could end a report.
+            forget(peer);
+            judge.onMark(peer.id(), DataMark.NONE);
+        } else if (answer.status() == HTTP_OK) {
+            LiveKeysPage.parse(clusterId, peer.id(), answer.text()).ifPresent(page -> {
+                compareAtNewestCommonIndex(page.samples())
+                        .ifPresent(result -> onResult(peer, result));
+                judge.onMark(peer.id(), page.mark());
+                round.onPage(peer.id(), page);
+            });
         }
     }
 
-    private synchronized void onAnswer(MemberRow peer, PeerAnswer answer) {
-        if (answer.status() == HTTP_NOT_FOUND) {
-            // The peer runs etcd or an earlier release now, so no comparison could end a report.
-            resultsByPeerId.remove(peer.id());
-        } else if (answer.status() == HTTP_OK) {
-            compareAtNewestCommonIndex(LiveKeysPage.parse(clusterId, peer.id(), answer.text()))
-                    .ifPresent(result -> onResult(peer, result));
-        }
+    private synchronized void forget(MemberRow peer) {
+        resultsByPeerId.remove(peer.id());
     }
 
     private Optional<Result> compareAtNewestCommonIndex(List<Sample> remoteSamples) {
@@ -147,7 +181,7 @@ public final class LiveKeyComparison implements Loop {
         return Optional.ofNullable(newest);
     }
 
-    private void onResult(MemberRow peer, Result result) {
+    private synchronized void onResult(MemberRow peer, Result result) {
         Result previous = resultsByPeerId.get(peer.id());
         // The further a member falls behind, the older is the newest common index.
         if (previous != null && previous.local().index() > result.local().index()) {

@@ -100,6 +100,14 @@ public final class PeerHashes {
                 url -> PeerRequest.get(url, path, heldTimeoutMs));
     }
 
+    long selfId() {
+        return selfId;
+    }
+
+    Membership membership() {
+        return membership.get();
+    }
+
     /// The name of this member in [#askHeld]; empty if it is no member.
     Optional<String> ownName() {
         return name(selfId);

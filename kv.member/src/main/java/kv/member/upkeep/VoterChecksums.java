@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kv.member.upkeep.DigestMonitor.MemberChecksums;
 
@@ -18,7 +19,7 @@ import kv.member.upkeep.DigestMonitor.MemberChecksums;
 ///     or have not responded
 record VoterChecksums(String judgedMember, List<MemberChecksums> all) {
 
-    /// A compaction after which a majority of the voters has the same data.
+    /// A revision at which a majority of the voters has the same data.
     ///
     /// @param agrees whether the judged member has that data too
     record Majority(long revision, boolean agrees) {
@@ -32,16 +33,35 @@ record VoterChecksums(String judgedMember, List<MemberChecksums> all) {
 
     /// The newest of the judged member's compactions on whose data a majority of the voters agrees.
     Optional<Majority> majority() {
-        for (var subject : DigestMonitor.holdersByValue(all).entrySet()) {
-            Collection<List<String>> groups = subject.getValue().values();
-            Optional<List<String>> most =
-                    groups.stream().filter(same -> DigestMonitor.isQuorum(same, all)).findAny();
-            if (most.isPresent() && groupOfJudgedMember(groups).isPresent()) {
-                return Optional.of(new Majority(
-                        subject.getKey().revision(), most.get().contains(judgedMember)));
-            }
+        return DigestMonitor.holdersByValue(all).entrySet().stream().flatMap(subject ->
+                majorityAmong(subject.getValue().values(), subject.getKey().revision()).stream())
+                .findFirst();
+    }
+
+    /// The majority in one comparison, if the judged member has taken part in it.
+    ///
+    /// A majority with other data counts only if it is one without the voters that are contradicted
+    /// themselves. So the contradicted voters stay a minority, whatever they differ in. Nor does it
+    /// count against data that an operator trusts at another voter.
+    ///
+    /// @param groups the members that were compared, grouped by their data
+    Optional<Majority> majorityAmong(Collection<List<String>> groups, long revision) {
+        Optional<List<String>> own = groupOfJudgedMember(groups);
+        if (own.isEmpty()) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        if (DigestMonitor.isQuorum(own.get(), all)) {
+            return Optional.of(new Majority(revision, true));
+        }
+        Set<String> witnesses = voters(held -> !held.contradicted());
+        boolean contradicts = count(own.get(), voters(MemberChecksums::trusted)) == 0
+                && groups.stream().anyMatch(same -> count(same, witnesses) >= quorum(all));
+        return contradicts ? Optional.of(new Majority(revision, false)) : Optional.empty();
+    }
+
+    private Set<String> voters(Predicate<MemberChecksums> condition) {
+        return all.stream().filter(MemberChecksums::voter).filter(condition)
+                .map(MemberChecksums::member).collect(Collectors.toSet());
     }
 
     /// The revision of a dispute that forbids a snapshot for `receiver`; empty if there is none. It
@@ -50,9 +70,7 @@ record VoterChecksums(String judgedMember, List<MemberChecksums> all) {
     /// which data becomes that of the majority. A voter that is already contradicted does not
     /// count.
     OptionalLong disputedRevision(String receiver) {
-        Set<String> voters = all.stream().filter(held -> held.voter() && !held.contradicted())
-                .map(MemberChecksums::member).filter(name -> !name.equals(receiver))
-                .collect(Collectors.toSet());
+        Set<String> voters = voters(held -> !held.contradicted() && !held.member().equals(receiver));
         for (var subject : DigestMonitor.holdersByValue(all).entrySet()) {
             Collection<List<String>> groups = subject.getValue().values();
             long compared = groups.stream().mapToLong(same -> count(same, voters)).sum();

@@ -19,17 +19,20 @@
 /// [IntegrityChecks] creates both, and reports what they have found.
 ///
 /// Digests need a compaction. [LiveKeyComparison] needs none: it compares running checksums of the
-/// live keys ([LiveKeysPage]). It only reports, and has no part in the verdict below.
+/// live keys ([LiveKeysPage]).
 ///
-/// Every member also compares itself with the voters ([VoterChecksums]), at the same interval and
-/// before each snapshot for another member. If a majority of all voters, and at least two, agree on
-/// other data, its [DataVerdict] is *contradicted*: [DataQuarantine] lets no snapshot out, and
-/// [ContradictedStepDown] gives up the leadership. A missing response is never evidence, so members
-/// that are down, run etcd or hold no common compaction block nothing. The verdict is stored
-/// ([DataVerdictFile]), because a restart loses the digests. It ends when a majority agrees at a
-/// later compaction, a snapshot replaces the state, the member is the only voter, or an operator
-/// trusts its data. Each member also remembers whom it has seen contradicted ([KnownDataVerdicts]),
-/// so that it can withdraw their snapshots from the backup when it leads.
+/// Every member compares itself with the voters in both ways: its live keys in each
+/// [LiveKeysRound], and its digests at the monitor's interval and before each snapshot for another
+/// member. If a majority of all voters, and at least two, agree on other data ([VoterChecksums]),
+/// its [DataVerdict] is *contradicted*. [DataQuarantine] then lets no snapshot out, the member's
+/// gate refuses the calls for data, and [ContradictedStepDown] gives up the leadership. A missing
+/// response is never evidence, so members that are down, run etcd or hold no common compaction
+/// block nothing. Nor is a contradicted member ([DataMark]), so these stay a minority.
+///
+/// The verdict is stored ([DataVerdictFile]), because a restart loses the digests. It ends when a
+/// majority agrees at a later compaction, a snapshot replaces the state, the member is the only
+/// voter, or an operator trusts its data. Each member also remembers whom it has seen contradicted
+/// ([KnownDataVerdicts]), so that it can withdraw their snapshots from the backup when it leads.
 ///
 /// A compaction computes etcd's hash while any member has `CompactHashCheck` on, runs etcd or a
 /// release of kvd before 0.4, or has not responded since this one started, unless it was added and

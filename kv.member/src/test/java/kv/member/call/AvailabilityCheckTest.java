@@ -30,18 +30,20 @@ class AvailabilityCheckTest {
 
     private final List<Optional<ErrorCode>> ended = new ArrayList<>();
     private boolean learner;
+    private boolean withholdsData;
     private boolean hasLeader = true;
     private final AvailabilityCheck gate =
-            new AvailabilityCheck(() -> learner, () -> hasLeader, 10);
+            new AvailabilityCheck(() -> learner, () -> hasLeader, () -> withholdsData, 10);
 
     private static void assertRefused(ErrorCode code, Executable call) {
         assertEquals(Optional.of(code), assertThrows(KvException.class, call).code());
     }
 
     private Runnable open(ClientCall call, String method) {
-        gate.check(new TrackedCall(
-                call, CallOrigin.CLIENT, method, null, Clock.SYSTEM, CallTrace.NONE));
-        return gate.endOnLeaderLoss(call, refusal -> ended.add(refusal.code()));
+        var stream = new TrackedCall(
+                call, CallOrigin.CLIENT, method, null, Clock.SYSTEM, CallTrace.NONE);
+        gate.check(stream);
+        return gate.endWhenUnavailable(stream, refusal -> ended.add(refusal.code()));
     }
 
     private void admit(ClientCall call, MessageLite request) {
@@ -117,5 +119,17 @@ class AvailabilityCheckTest {
         passElectionTimeouts(9, 1);
 
         assertEquals(List.of(), ended);
+    }
+
+    @Test
+    void allStreamsEndAtOnceWhenTheDataIsWithheld() {
+        open(ANY, WATCH);
+        open(REQUIRES_LEADER, WATCH);
+        gate.doWork(1);
+        withholdsData = true;
+        gate.doWork(2);
+        gate.doWork(3);
+
+        assertEquals(2, ended.size());
     }
 }

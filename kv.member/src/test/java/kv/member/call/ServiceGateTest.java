@@ -130,7 +130,7 @@ class ServiceGateTest {
                 new CallAuthorizer(new FakeCallerIdentifier(), store::view,
                         (call, read, refuse) -> waiting.add(read)),
                 new ClientVersionCounter(metrics),
-                new AvailabilityCheck(() -> learner, () -> true, 1),
+                new AvailabilityCheck(() -> learner, () -> true, () -> false, 1),
                 new ClientLimits(clock, () -> store.view().users()), audit,
                 new RequestDurationMetrics(metrics), new FailedCallCounter(metrics),
                 new SlowCallLog(clock, Long.MAX_VALUE),

@@ -7,8 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import kv.api.report.KeyDifference;
@@ -45,8 +47,26 @@ class LiveKeyComparisonTest {
             new MemberRow(1, List.of("http://a:1"), false, "a", List.of()),
             new MemberRow(2, List.of("http://b:1"), true, "b", List.of())), List.of(), "");
     private CompletableFuture<PeerAnswer> response;
-    private final LiveKeyComparison comparison = new LiveKeyComparison(
-            9, 1, () -> store.liveKeyChecksums(), () -> membership, new ScriptedNetwork());
+    private final LiveKeyComparison comparison = new LiveKeyComparison(9, 1,
+            () -> store.liveKeyChecksums(), () -> membership, new ScriptedNetwork(), new NoJudge());
+
+    private static final class NoJudge implements LiveKeyComparison.Judge {
+
+        @Override
+        public DataMark mark() {
+            return DataMark.NONE;
+        }
+
+        @Override
+        public void onMark(long memberId, DataMark mark) {
+            // the report does not depend on marks
+        }
+
+        @Override
+        public void judgeKeys(Supplier<CompletableFuture<OptionalLong>> round) {
+            round.get();
+        }
+    }
 
     private final class ScriptedNetwork implements Network {
 
@@ -62,7 +82,7 @@ class LiveKeyComparisonTest {
         }
     }
 
-    private static MvccStore storeAt(int lastIndex) {
+    static MvccStore storeAt(int lastIndex) {
         MvccStore opened = MvccStore.open(new HeapEngine(HeapState.EMPTY),
                 MvccOptions.defaults().withValueCacheBytes(0), Headers.REVISION_ONLY);
         for (int index = 1; index <= lastIndex; index++) {
@@ -85,7 +105,7 @@ class LiveKeyComparisonTest {
 
     @Test
     void thePageHasTheIdsAndTheSamples() {
-        assertEquals("[[9,1],[7,1,0,0],[6,1,0,0],[4,1,0,0]]", comparison.page());
+        assertEquals("[[9,1,0],[7,1,0,0],[6,1,0,0],[4,1,0,0]]", comparison.page());
     }
 
     @Test

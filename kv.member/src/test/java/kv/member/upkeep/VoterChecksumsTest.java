@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A cluster is written as one word for each member; the first member is judged. The letter is a
-/// member's data, or `-` if it holds no digest. `L` marks a learner, `!` a contradicted member, and
-/// `<` one that has only an older compaction.
+/// member's data, or `-` if it holds no digest. `L` marks a learner, `!` a contradicted member,
+/// `T` a trusted one, and `<` one that has only an older compaction.
 class VoterChecksumsTest {
 
     private static List<MemberChecksums> cluster(String words) {
@@ -24,14 +24,16 @@ class VoterChecksumsTest {
             var digest = new CompactionDigest(word.charAt(0), word.contains("<") ? 10 : 20, 25);
             all.add(new MemberChecksums("m" + all.size(), List.of(),
                     word.startsWith("-") ? List.of() : List.of(digest),
-                    !word.contains("L"), word.contains("!"), false));
+                    !word.contains("L"), word.contains("!"), word.contains("T")));
         }
         return all;
     }
 
     @ParameterizedTest
     @CsvSource({"a b b, false", "a a b, true", "a a, true", "aL b b, false", "a b b b -, false",
-        "a b,", "a b -,", "a b c,", "a b< b<,", "a b b - -,", "a bL bL,", "aL b,", "- b b,"})
+        "a b,", "a b -,", "a b c,", "a b< b<,", "a b b - -,", "a bL bL,", "aL b,", "- b b,",
+        "a b b!,", "a a! b, true", "a b b b b!, false", "a b b b! b!,", "a b b b, false",
+        "a a b b,", "a aT b b b,", "a cT b b b, false"})
     void onlyAMajorityOfAllVotersDecides(String members, Boolean agrees) {
         assertEquals(Optional.ofNullable(agrees),
                 new VoterChecksums("m0", cluster(members)).majority().map(Majority::agrees));

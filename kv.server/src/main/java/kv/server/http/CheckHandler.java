@@ -12,16 +12,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import kv.api.report.IntegrityReport;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
 import kv.member.RunningMember;
 import kv.member.log.Log;
+import kv.member.loop.Clock;
 import kv.transport.http.PlainText;
 
 /// `/livez` and `/readyz`. The path itself runs all its checks, and a path below it only one, such
 /// as `/readyz/linearizable_read`. `?verbose` lists every check, `?exclude=NAME` skips one. Lines
-/// are sorted by name; etcd's order is random. A check that etcd lacks needs `?include=NAME`.
+/// are sorted by name; etcd's order is random. A check that etcd lacks needs `?include=NAME`,
+/// except that of [DataReadiness], which is listed only if it fails.
 public final class CheckHandler implements HttpHandler {
 
     private static final Log LOG = Log.of(CheckHandler.class);
@@ -29,11 +32,13 @@ public final class CheckHandler implements HttpHandler {
 
     private final String path;
     private final SortedMap<String, Supplier<CompletableFuture<Void>>> checks;
+    private final Optional<DataReadiness> data;
     private final MetricRegistry metrics;
 
     private CheckHandler(
             String path, SortedMap<String, Supplier<CompletableFuture<Void>>> checks,
-            MetricRegistry metrics) {
+            Optional<DataReadiness> data, MetricRegistry metrics) {
+        this.data = data;
         this.path = path;
         this.checks = checks;
         this.metrics = metrics;
@@ -43,7 +48,8 @@ public final class CheckHandler implements HttpHandler {
     /// even without a leader, or is replacing that state by a snapshot.
     public static CheckHandler live(RunningMember member, MetricRegistry metrics) {
         return new CheckHandler("/livez",
-                new TreeMap<>(Map.of("serializable_read", member::probeLiveness)), metrics);
+                new TreeMap<>(Map.of("serializable_read", member::probeLiveness)),
+                Optional.empty(), metrics);
     }
 
     /// Creates the handler of `/readyz`. The check succeeds if the member can serve all requests.
@@ -59,7 +65,8 @@ public final class CheckHandler implements HttpHandler {
                 "linearizable_read", () -> read(member, serves.getAsBoolean()),
                 "non_learner", () -> unless(
                         member.learner() && !replica, "not supported for learner"))),
-                metrics);
+                Optional.of(new DataReadiness(member::withholdsData,
+                        member.wasContradictedAtStart(), Clock.SYSTEM::nowNs)), metrics);
     }
 
     /// Adds the check `peer_port`. A member gets a quorum over the connections that it opens
@@ -68,7 +75,7 @@ public final class CheckHandler implements HttpHandler {
         var all = new TreeMap<>(checks);
         all.put(PEER_PORT, () -> unless(!reached.getAsBoolean(),
                 "no other voter has connected to this member's peer URL"));
-        return new CheckHandler(path, all, metrics);
+        return new CheckHandler(path, all, data, metrics);
     }
 
     /// @param served holds for the time of the request, like the other checks. The read may wait
@@ -137,6 +144,12 @@ public final class CheckHandler implements HttpHandler {
             healthy &= failure.isEmpty();
             lines.append(failure.map(reason -> "[-]" + check.getKey() + " failed: " + reason)
                     .orElse("[+]" + check.getKey() + " ok")).append('\n');
+        }
+        boolean mayEndStartup =
+                healthy && exchange.path().equals(path) && exchange.query().isEmpty();
+        if (data.filter(check -> check.fails(mayEndStartup)).isPresent()) {
+            healthy = false;
+            lines.append("[-]data_agreement failed: " + IntegrityReport.DATA_WITHHELD + "\n");
         }
         if (healthy) {
             boolean verbose = exchange.query().containsKey("verbose");

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import kv.api.report.IntegrityReport;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.MetricRegistry;
@@ -14,8 +15,8 @@ import kv.member.log.Log;
 import kv.transport.http.PlainText;
 
 /// `/health`: reports whether the member is healthy, and the reason if not. It checks for alarms,
-/// then for a leader, then reads a key. `?exclude=NOSPACE` ignores an alarm; `?serializable=true`
-/// works without a leader.
+/// for contradicted data and for a leader, then reads a key. `?exclude=NOSPACE` ignores an alarm;
+/// `?serializable=true` works without a leader.
 public final class HealthHandler implements HttpHandler {
 
     private static final Log LOG = Log.of(HealthHandler.class);
@@ -60,6 +61,8 @@ public final class HealthHandler implements HttpHandler {
         Optional<String> alarm = alarm(exchange.query().getOrDefault("exclude", List.of()));
         if (alarm.isPresent()) {
             fail(exchange, alarm.get(), "serving /health false due to an alarm");
+        } else if (member.withholdsData()) {
+            fail(exchange, IntegrityReport.DATA_WITHHELD, "serving /health false; data differs");
         } else if (!serializable && !member.hasLeader()) {
             fail(exchange, "RAFT NO LEADER", "serving /health false; no leader");
         } else {

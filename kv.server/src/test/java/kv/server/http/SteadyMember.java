@@ -53,6 +53,16 @@ record SteadyMember(boolean leader, boolean learner, SortedSet<String> alarms, V
     }
 
     @Override
+    public boolean withholdsData() {
+        return false;
+    }
+
+    @Override
+    public boolean wasContradictedAtStart() {
+        return false;
+    }
+
+    @Override
     public void start() {
         // nothing to start, because the state never changes
     }

@@ -11,6 +11,7 @@ import kv.api.pb.v3electionpb.LeaderRequest;
 import kv.api.pb.v3electionpb.LeaderResponse;
 import kv.api.service.CallContext;
 import kv.api.service.ReplyStream;
+import kv.member.call.DataWithholding;
 
 /// One `Observe` call: sends the key of the current leader, each new value of that key, and the
 /// same for every later leader. Confined to the call's event loop.
@@ -18,7 +19,7 @@ import kv.api.service.ReplyStream;
 /// It alternates between two states: without a leader it watches the prefix until a key is created;
 /// with a leader it watches the leader's key until it is deleted. If the client reads slowly, the
 /// watch pauses and keeps only its next revision. If a service rejects a request, the stream ends
-/// without an error, as in etcd.
+/// without an error, as in etcd, unless the client must turn to another member.
 final class LeaderFeed {
 
     private final LocalServices services;
@@ -87,8 +88,13 @@ final class LeaderFeed {
     }
 
     private void refused(KvException refusal) {
-        if (!ended) {
-            end();
+        if (ended) {
+            return;
+        }
+        end();
+        if (DataWithholding.isRefusal(refusal)) {
+            reply.fail(refusal);
+        } else {
             reply.complete();
         }
     }

@@ -25,12 +25,13 @@ import kv.api.service.Reply;
 import kv.api.service.ReplyStream;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
+import kv.member.call.DataWithholding;
 import kv.member.call.KeptLogin;
 import kv.store.watch.ReadRights;
 
 /// Calls this member's KV, lease and watch services on behalf of a client's call. Confined to the
 /// call's event loop: each response is delivered there as a new task. All errors go to one
-/// callback, with code `UNKNOWN`.
+/// callback, with code `UNKNOWN` if etcd has them too.
 final class LocalServices {
 
     private static final long SESSION_SECONDS = 60;
@@ -168,7 +169,8 @@ final class LocalServices {
     }
 
     private static KvException forClient(KvException refusal) {
-        return new KvException(StatusCode.UNKNOWN, refusal.getMessage());
+        return DataWithholding.isRefusal(refusal)
+                ? refusal : new KvException(StatusCode.UNKNOWN, refusal.getMessage());
     }
 
     private <M extends MessageLite> Reply<M> reply(Consumer<M> answered) {

@@ -1,6 +1,6 @@
 package kv.member.service.maintenance;
 
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Supplier;
 import kv.api.ErrorCode;
 import kv.api.pb.etcdserverpb.AlarmMember;
@@ -18,9 +18,9 @@ import kv.member.service.ServiceContext;
 ///
 /// @param reported returns the term and the leader for the response
 /// @param quotaBytes the quota for the response
-/// @param memoryFault returns the reason if writes are refused for lack of memory
+/// @param faults returns further reasons for which the member refuses calls
 public record StatusReport(ServiceContext context, RaftLoop raft, Supplier<RaftView> reported,
-        EngineLoop engine, Alarms alarms, long quotaBytes, Supplier<Optional<String>> memoryFault)
+        EngineLoop engine, Alarms alarms, long quotaBytes, Supplier<List<String>> faults)
         implements Supplier<StatusResponse> {
 
     @Override
@@ -50,7 +50,6 @@ public record StatusReport(ServiceContext context, RaftLoop raft, Supplier<RaftV
             answer.addErrors("memberID:" + Long.toUnsignedString(alarm.getMemberID())
                     + " alarm:" + Alarms.name(alarm));
         }
-        memoryFault.get().ifPresent(answer::addErrors);
-        return answer.build();
+        return answer.addAllErrors(faults.get()).build();
     }
 }

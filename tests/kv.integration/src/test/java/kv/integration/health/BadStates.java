@@ -137,7 +137,7 @@ final class BadStates {
             member.restore(member == watched.first() ? snapshot(watched, "wrong") : right);
         }
         watched.startUnchecked();
-        watched.await("the client succeeds", watched.client()::succeeds);
+        watched.last().awaitLeader();
         return () -> replaceFirst(watched);
     }
 

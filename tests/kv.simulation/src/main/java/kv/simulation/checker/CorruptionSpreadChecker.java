@@ -7,7 +7,7 @@ import kv.store.mvcc.ReadView;
 import kv.store.range.RangeResult;
 
 /// Checks that a corrupt value, which one machine has for a key, reaches no other machine and no
-/// client's snapshot. Confined to the simulation's thread.
+/// client's snapshot, and no client at all after the verdict. Confined to the simulation's thread.
 ///
 /// @param corruptMachine the number of the machine with the wrong value
 public record CorruptionSpreadChecker(World world, int corruptMachine) {
@@ -31,6 +31,12 @@ public record CorruptionSpreadChecker(World world, int corruptMachine) {
     public void onPublish(int machine, ReadView view) {
         world.invariants().require(machine == corruptMachine || !hasWrongValue(view), RULE,
                 () -> "m" + machine + " has the data of m" + corruptMachine);
+    }
+
+    /// Called when a client has read from a member that was contradicted before the read began.
+    public void onReadAfterVerdict(int machine) {
+        world.invariants().require(false, "no client reads from a contradicted member",
+                () -> "m" + machine + " has answered a read");
     }
 
     /// Called when a client has received a part of a snapshot.

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +43,7 @@ public final class SimulatedNetwork {
     /// Null for a machine whose bandwidth has no limit.
     private final ThinLink[] thinLinks;
     private final long[] offeredBytes;
+    private Set<String> failingPaths = Set.of();
     private NetworkConditions conditions = NetworkConditions.HEALTHY;
     private boolean mixed;
 
@@ -91,6 +93,11 @@ public final class SimulatedNetwork {
     /// From now on, a member that starts may have the links of an earlier program.
     public void mixPrograms() {
         mixed = true;
+    }
+
+    /// From now on, exactly the requests for these paths of the peer port fail.
+    public void failRequests(Set<String> paths) {
+        failingPaths = paths;
     }
 
     /// Tells a machine, after the messages that are on their way, that another one refuses
@@ -232,7 +239,7 @@ public final class SimulatedNetwork {
         int to = machine(request.url());
         later(machine, TimeUnit.MILLISECONDS.toNanos(request.timeoutMs()),
                 () -> answer.completeExceptionally(new IOException("timed out")));
-        if (!reaches(machine, to)) {
+        if (!reaches(machine, to) || failingPaths.contains(request.path())) {
             later(machine, () -> answer.completeExceptionally(new IOException("refused")));
             return answer;
         }

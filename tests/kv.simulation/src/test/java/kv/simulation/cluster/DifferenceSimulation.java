@@ -16,9 +16,9 @@ import kv.simulation.world.SimulatedCall;
 import kv.simulation.world.World;
 
 /// A cluster of three or five in which the state of the first member really differs. After the
-/// first compaction, that member is made the only one that can be elected, while the others that
-/// run need a snapshot. Its state must not spread, and when the rest returns, the cluster must heal
-/// under another leader.
+/// verdict, that member is made the only one that can be elected, while the others that run need a
+/// snapshot. Its state must reach neither them nor a client, and when the rest returns, the cluster
+/// must heal under another leader.
 ///
 /// The same seed reproduces the same run exactly.
 final class DifferenceSimulation {
@@ -54,7 +54,12 @@ final class DifferenceSimulation {
         List<Machine> behind = all.subList(1, all.size() / 2 + 1);
         List<Machine> current = all.subList(all.size() / 2 + 1, all.size());
         cluster.moveLeaderTo(random.nextBoolean() ? 0 : random.nextInt(all.size()));
-        cluster.compact();
+        if (random.nextBoolean()) {
+            cluster.compact();
+        } else {
+            cluster.compareLiveKeys();
+            cluster.runFor(20);
+        }
         cluster.runFor(5);
         behind.forEach(machine -> machine.crash("loses power"));
         if (random.nextBoolean()) {
@@ -77,9 +82,7 @@ final class DifferenceSimulation {
                     cluster.view(machine.number()).revision() < cluster.view(0).revision(),
                     "scenario", () -> "m" + machine.number() + " has needed no snapshot");
         }
-        cluster.cluster().services(all.getFirst()).find(MaintenanceService.class).orElseThrow()
-                .snapshot(new SimulatedCall(all.getFirst().running().loop(), Rights.ROOT),
-                        SnapshotRequest.getDefaultInstance(), new SnapshotSavingClient(world));
+        saveSnapshot(all.getFirst());
         cluster.runFor(1);
         current.forEach(Machine::start);
         cluster.awaitAllApplied();
@@ -87,8 +90,19 @@ final class DifferenceSimulation {
         world.invariants().require(!cluster.isLeader(0), "a contradicted member does not lead",
                 () -> "m0 still leads");
         for (Machine machine : all.subList(1, all.size())) {
-            world.invariants().require(!machine.running().member().quarantine().isContradicted(),
+            world.invariants().require(!cluster.isContradicted(machine.number()),
                     "only the member that differs is contradicted", () -> "m" + machine.number());
+        }
+    }
+
+    private void saveSnapshot(Machine machine) {
+        var client = new SnapshotSavingClient(world);
+        try {
+            cluster.cluster().services(machine).find(MaintenanceService.class).orElseThrow()
+                    .snapshot(new SimulatedCall(machine.running().loop(), Rights.ROOT),
+                            SnapshotRequest.getDefaultInstance(), client);
+        } catch (KvException refusal) {
+            client.fail(refusal);
         }
     }
 

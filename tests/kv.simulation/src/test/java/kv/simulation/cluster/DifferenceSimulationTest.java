@@ -4,7 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.reflect.Proxy;
 import java.util.stream.LongStream;
+import kv.api.service.KvService;
+import kv.api.service.Services;
+import kv.member.call.InternalCall;
 import kv.simulation.checker.CorruptionSpreadChecker;
 import kv.simulation.plant.PlantedBug;
 import kv.simulation.plant.TrustsOwnState;
@@ -33,13 +37,9 @@ class DifferenceSimulationTest {
     private static DifferingCluster contradicted() {
         DifferingCluster cluster = start(3, OFTEN);
         cluster.compact();
-        cluster.await("verdict", () -> isContradicted(cluster, 0));
+        cluster.await("verdict", () -> cluster.isContradicted(0));
         cluster.runFor(1);
         return cluster;
-    }
-
-    private static boolean isContradicted(DifferingCluster cluster, int member) {
-        return cluster.member(member).quarantine().isContradicted();
     }
 
     private static void restart(Machine machine) {
@@ -71,6 +71,23 @@ class DifferenceSimulationTest {
     }
 
     @Test
+    void theCheckerDetectsAReadThatPassesTheGate() {
+        PlantedBug ungated = new PlantedBug() {
+            @Override
+            public Services services(Services real) {
+                KvService kv = real.find(KvService.class).orElseThrow();
+                return real.with(KvService.class, (KvService) Proxy.newProxyInstance(
+                        getClass().getClassLoader(), new Class<?>[] {KvService.class},
+                        (_, method, arguments) -> method.invoke(
+                                kv, new InternalCall(), arguments[1], arguments[2])));
+            }
+        };
+        String verdict = assertThrows(AssertionError.class,
+                () -> DifferenceSimulation.run(1, () -> ungated)).getCause().getMessage();
+        assertTrue(verdict.endsWith("m0 has answered a read"), verdict);
+    }
+
+    @Test
     void aFollowerThatIsElectedLaterGivesUpTheLeadership() {
         DifferingCluster cluster = contradicted();
         restart(cluster.machine(0));
@@ -83,9 +100,9 @@ class DifferenceSimulationTest {
     void aLeaderComparesBeforeItsFirstSnapshot() {
         DifferingCluster cluster = start(5, NEVER);
         fallBehind(cluster, 1, 0);
-        assertFalse(isContradicted(cluster, 0));
+        assertFalse(cluster.isContradicted(0));
         cluster.awaitAllApplied();
-        assertTrue(isContradicted(cluster, 0));
+        assertTrue(cluster.isContradicted(0));
     }
 
     @Test
@@ -99,7 +116,7 @@ class DifferenceSimulationTest {
         cluster.member(2).quarantine().trust();
         cluster.awaitAllApplied();
         cluster.compact();
-        cluster.await("verdict", () -> isContradicted(cluster, 0));
+        cluster.await("verdict", () -> cluster.isContradicted(0));
     }
 
     @Test
@@ -122,12 +139,12 @@ class DifferenceSimulationTest {
     void aSnapshotEndsTheVerdict() {
         DifferingCluster cluster = contradicted();
         fallBehind(cluster, 0, 1);
-        assertTrue(isContradicted(cluster, 0));
+        assertTrue(cluster.isContradicted(0));
         cluster.awaitAllApplied();
         cluster.runFor(1);
         assertFalse(CorruptionSpreadChecker.hasWrongValue(cluster.view(0)));
         restart(cluster.machine(0));
-        assertFalse(isContradicted(cluster, 0));
+        assertFalse(cluster.isContradicted(0));
     }
 
     @Test
@@ -136,8 +153,8 @@ class DifferenceSimulationTest {
         cluster.cluster().machines().forEach(machine -> machine.crash("loses power"));
         cluster.cluster().force(cluster.machine(0));
         cluster.machine(0).start();
-        assertTrue(isContradicted(cluster, 0));
-        cluster.await("end of the verdict", () -> !isContradicted(cluster, 0));
+        assertTrue(cluster.isContradicted(0));
+        cluster.await("end of the verdict", () -> !cluster.isContradicted(0));
     }
 
     /// In a forced one-member cluster no majority could ever end the trust, and `kvsh status` would
@@ -166,6 +183,6 @@ class DifferenceSimulationTest {
         cluster.awaitAllApplied();
         assertTrue(CorruptionSpreadChecker.hasWrongValue(cluster.view(1)));
         cluster.compact();
-        cluster.await("verdict on the last other member", () -> isContradicted(cluster, 2));
+        cluster.await("verdict on the last other member", () -> cluster.isContradicted(2));
     }
 }

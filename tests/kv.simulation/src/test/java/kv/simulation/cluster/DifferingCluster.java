@@ -7,10 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import kv.api.KvException;
 import kv.api.pb.etcdserverpb.CompactionRequest;
 import kv.api.pb.etcdserverpb.CompactionResponse;
 import kv.api.pb.etcdserverpb.MemberRemoveRequest;
@@ -19,15 +21,21 @@ import kv.api.pb.etcdserverpb.MoveLeaderRequest;
 import kv.api.pb.etcdserverpb.MoveLeaderResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
+import kv.api.service.AwaitedReply;
 import kv.api.service.ClusterService;
 import kv.api.service.KvService;
 import kv.api.service.MaintenanceService;
 import kv.member.Member;
+import kv.member.upkeep.LiveKeysPage;
 import kv.simulation.backup.BackupSite;
 import kv.simulation.backup.ClusterGeneration;
 import kv.simulation.checker.CorruptionSpreadChecker;
 import kv.simulation.checker.Model;
+import kv.simulation.checker.Rights;
 import kv.simulation.plant.PlantedBug;
+import kv.simulation.world.SimulatedCall;
 import kv.simulation.world.World;
 import kv.store.mvcc.ReadView;
 
@@ -40,6 +48,7 @@ final class DifferingCluster {
     /// More entries than any [Cluster] keeps between two truncations of its log.
     private static final int TRUNCATING_WRITES = 330;
     private static final int MAX_ATTEMPTS = 10;
+    private static final long READ_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final World world;
     private final Cluster cluster;
@@ -47,8 +56,11 @@ final class DifferingCluster {
     private final Map<Integer, Long> checkedIndexes = new HashMap<>();
     private Optional<CorruptionSpreadChecker> checker;
     private int writeCount;
+    private int readCount;
+    private long nextReadNs;
 
-    /// Starts the members.
+    /// Starts the members, which cannot compare their live keys before [#compareLiveKeys()]. So
+    /// only a compaction shows the difference.
     ///
     /// @param interval the time between the members' periodic comparisons of digests
     DifferingCluster(World world, int members, Supplier<PlantedBug> plant, String interval) {
@@ -86,6 +98,7 @@ final class DifferingCluster {
             cluster.checkers().committedLog().ignoreStateOf("m0");
             cluster.restoreAgain(machine(0), new Backup(edit.get().apply(history)));
         } else {
+            cluster.network().failRequests(Set.of(LiveKeysPage.PATH));
             cluster.restoreAgain(machine(0), new Backup(history, change ->
                     change.key().equals(CorruptionSpreadChecker.KEY)
                             ? CorruptionSpreadChecker.WRONG_VALUE : change.value()));
@@ -112,6 +125,10 @@ final class DifferingCluster {
 
     boolean isLeader(int number) {
         return machine(number).up() && member(number).loops().raft().view().leads();
+    }
+
+    void compareLiveKeys() {
+        cluster.network().failRequests(Set.of());
     }
 
     /// Ends the checks of the [CorruptionSpreadChecker].
@@ -211,6 +228,33 @@ final class DifferingCluster {
             world.timeline().step();
             world.invariants().rethrow();
             checker.ifPresent(this::check);
+            if (world.timeline().elapsedNs() >= nextReadNs) {
+                nextReadNs = world.timeline().elapsedNs() + READ_PAUSE_NS;
+                cluster.up().stream().filter(one -> isContradicted(one.number()))
+                        .forEach(this::readAfterVerdict);
+            }
+        }
+    }
+
+    boolean isContradicted(int number) {
+        return member(number).quarantine().isContradicted();
+    }
+
+    /// Tries a serializable or a linearizable read. A sole voter is about to lose its verdict.
+    private void readAfterVerdict(Machine machine) {
+        if (member(machine.number()).state().cluster().membership().voters().size() == 1) {
+            return;
+        }
+        var reply = new AwaitedReply<RangeResponse>();
+        reply.future().thenRun(() -> cluster.world().timeline().after(0, () ->
+                new CorruptionSpreadChecker(world, 0).onReadAfterVerdict(machine.number())));
+        try {
+            cluster.services(machine).find(KvService.class).orElseThrow().range(
+                    new SimulatedCall(machine.running().loop(), Rights.ROOT),
+                    RangeRequest.newBuilder().setKey(CorruptionSpreadChecker.KEY)
+                            .setSerializable(readCount++ % 2 == 0).build(), reply);
+        } catch (KvException refusal) {
+            reply.fail(refusal);
         }
     }
 

@@ -6,23 +6,41 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import kv.api.KvException;
+import kv.api.StatusCode;
+import kv.api.pb.v3electionpb.LeaderRequest;
+import kv.api.pb.v3lockpb.LockRequest;
+import kv.api.pb.v3lockpb.LockResponse;
 import kv.api.report.KeyDifference;
+import kv.api.service.AwaitedReply;
+import kv.api.service.ElectionService;
+import kv.api.service.LockService;
+import kv.api.service.ReplyStream;
+import kv.api.service.Services;
+import kv.api.service.WatchService;
 import kv.simulation.checker.KeyComparisonChecker;
 import kv.simulation.checker.Model.Version;
+import kv.simulation.checker.Rights;
+import kv.simulation.plant.PlantedBug;
 import kv.simulation.world.Invariants;
+import kv.simulation.world.SimulatedCall;
 import kv.simulation.world.World;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Member m0 starts with other data than the rest, and nobody compacts. Each wait ends after one
-/// simulated minute. In all other simulations, [KeyComparisonChecker] requires silence.
+/// Member m0 starts with other data than the rest, which its live keys show. Each wait ends after
+/// a simulated minute. In all other simulations, [KeyComparisonChecker] requires silence.
 class KeyComparisonSimulationTest {
 
     private static final ByteString WRONG = ByteString.copyFromUtf8("wrong");
@@ -129,17 +147,83 @@ class KeyComparisonSimulationTest {
         }
     }
 
-    @Test
-    void aReportMovesNoLeaderAndHoldsBackNoSnapshot() {
-        startAndAwaitReports(3, Difference.KEY);
-        cluster.cluster().checkers().committedLog().ignoreStateOf("m1");
-        sendSnapshot(0, 1);
+    @ParameterizedTest
+    @CsvSource({"2, false", "3, true", "4, true", "5, true"})
+    void aMajorityContradictsOnlyTheMemberThatDiffers(int members, boolean contradicted) {
+        startAndAwaitReports(members, Difference.KEY);
+        cluster.runFor(2);
 
-        awaitReportsAbout(Set.of(0, 1));
-        assertTrue(cluster.isLeader(0));
-        for (int member = 0; member < 3; member++) {
-            assertFalse(cluster.member(member).quarantine().isContradicted());
+        for (int member = 0; member < members; member++) {
+            assertEquals(contradicted && member == 0, cluster.isContradicted(member));
         }
+        assertFalse(contradicted && cluster.isLeader(0));
+    }
+
+    @Test
+    void theVerdictEndsWatchesAndWaitingLocks() {
+        cluster = new DifferingCluster(world, 3, () -> PlantedBug.NONE, "1h");
+        Services services = cluster.cluster().services(cluster.machine(0));
+        var call = new SimulatedCall(cluster.machine(0).running().loop(), Rights.ROOT);
+        var watch = new CompletableFuture<Void>();
+        services.find(WatchService.class).orElseThrow().watch(call, new EndOfStream<>(watch));
+        var observe = new CompletableFuture<Void>();
+        services.find(ElectionService.class).orElseThrow()
+                .observe(call, LeaderRequest.getDefaultInstance(), new EndOfStream<>(observe));
+        cluster.put("job/holder");
+        var lock = new AwaitedReply<LockResponse>();
+        services.find(LockService.class).orElseThrow().lock(call,
+                LockRequest.newBuilder().setName(ByteString.copyFromUtf8("job")).build(), lock);
+        cluster.runFor(1);
+        List<CompletableFuture<?>> calls = List.of(watch, observe, lock.future());
+        assertTrue(calls.stream().noneMatch(Future::isDone));
+
+        cluster.compareLiveKeys();
+        cluster.await("ends of the calls", () -> calls.stream().allMatch(Future::isDone));
+        for (Future<?> ended : calls) {
+            assertEquals(StatusCode.UNAVAILABLE, ((KvException) ended.exceptionNow()).status());
+        }
+    }
+
+    private record EndOfStream<M extends MessageLite>(CompletableFuture<Void> end)
+            implements ReplyStream<M> {
+
+        @Override
+        public boolean ready() {
+            return true;
+        }
+
+        @Override
+        public void onReady(Runnable action) {
+            // This stream is always ready.
+        }
+
+        @Override
+        public void next(M message) {
+            // Only the end matters.
+        }
+
+        @Override
+        public void complete() {
+            end.complete(null);
+        }
+
+        @Override
+        public void fail(KvException refusal) {
+            end.completeExceptionally(refusal);
+        }
+    }
+
+    @Test
+    void aContradictedMemberStillVotesAndKeepsItsVerdictWithoutTheMajority() {
+        startAndAwaitReports(3, Difference.VALUE);
+        cluster.runFor(2);
+        cluster.cluster().machines().forEach(machine -> machine.crash("loses power"));
+        cluster.machine(0).start();
+        cluster.machine(1).start();
+        cluster.put();
+        cluster.runFor(30);
+
+        assertTrue(cluster.isContradicted(0));
     }
 
     @Test
@@ -149,14 +233,19 @@ class KeyComparisonSimulationTest {
         cluster.runFor(30);
 
         assertEquals(Set.of(), reportedPairs());
+        assertFalse(cluster.isContradicted(0));
     }
 
     @Test
-    void overwritingTheWrongValueEndsTheReport() {
+    void overwritingTheWrongValueEndsTheReportAndCompactingItTheVerdict() {
         startAndAwaitReports(3, Difference.VALUE);
+        cluster.runFor(1);
         cluster.put("k0");
-
         awaitReportsAbout(Set.of());
+        assertTrue(cluster.isContradicted(0), "the history is still wrong");
+
+        cluster.compact();
+        cluster.await("end of the verdict", () -> !cluster.isContradicted(0));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Optional;
 import kv.api.pb.health.HealthCheckRequest;
 import kv.api.pb.health.HealthCheckResponse;
 import kv.api.pb.health.HealthCheckResponse.ServingStatus;
@@ -51,7 +50,7 @@ class StatusTest {
         ServiceContext context = new ServiceContext(null, null, null, null, state.store()::view,
                 cluster, new Headers(1, SELF, () -> RaftView.UNKNOWN));
         return new StatusReport(context, loops.raft(), loops::reportedView, loops.engine(),
-                state.alarms(), 0, Optional::empty).get().getIsLearner();
+                state.alarms(), 0, List::of).get().getIsLearner();
     }
 
     @Test

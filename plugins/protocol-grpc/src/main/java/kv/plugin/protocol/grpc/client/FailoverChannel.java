@@ -16,6 +16,7 @@ import kv.api.KvException;
 import kv.api.method.HealthMethods;
 import kv.api.pb.health.HealthCheckRequest;
 import kv.api.pb.health.HealthCheckResponse;
+import kv.api.pb.health.HealthCheckResponse.ServingStatus;
 import kv.api.service.AwaitedReply;
 
 /// A channel to whichever of several endpoints responds. It stays with an endpoint as long as that
@@ -34,8 +35,10 @@ final class FailoverChannel extends Channel {
 
     /// The result of probing an endpoint, the most promising first.
     private enum ProbeResult {
-        /// Any response counts, also `Unimplemented`.
+        /// Any other response counts, also `Unimplemented`.
         RESPONSE,
+        /// The member says that it serves no data.
+        NOT_SERVING,
         SILENCE,
         /// A server is listening, but has another certificate or protocol. The user must see that
         /// error.
@@ -153,6 +156,8 @@ final class FailoverChannel extends Channel {
         new Caller(endpoint).call(HealthMethods.CHECK,
                 kv.api.service.ClientCall.within(Duration.ofSeconds(PROBE_TIMEOUT_SECONDS)),
                 HealthCheckRequest.getDefaultInstance(), reply);
-        return reply.future().handle((response, failure) -> ProbeResult.of(failure));
+        return reply.future().handle((response, failure) ->
+                failure == null && response.getStatus() == ServingStatus.NOT_SERVING
+                        ? ProbeResult.NOT_SERVING : ProbeResult.of(failure));
     }
 }
