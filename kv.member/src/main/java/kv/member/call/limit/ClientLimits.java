@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AlarmRequest.AlarmAction;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
 import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
@@ -104,11 +105,14 @@ public final class ClientLimits {
                 Collectors.toUnmodifiableMap(one -> one.limit().subject().name(), one -> one));
     }
 
-    /// Checks a unary call, or the opening of a stream.
+    /// Checks a unary call, or the opening of a stream. One of the [ReliefRequests] counts, but is
+    /// never refused. Listing the alarms frees nothing, and has a reserve instead.
     ///
     /// @throws kv.api.KvException if the caller has used up a limit
     public void admit(LimitedCall call) {
-        count(call, call.request(), true);
+        MessageLite request = call.request();
+        count(call, request, !ReliefRequests.includes(request)
+                || request instanceof AlarmRequest alarm && alarm.getAction() == AlarmAction.GET);
     }
 
     /// Counts a request of a stream. Only a request for a new watcher can be refused individually;

@@ -4,13 +4,25 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
+import kv.api.pb.etcdserverpb.AlarmRequest;
+import kv.api.pb.etcdserverpb.AlarmRequest.AlarmAction;
 import kv.api.pb.etcdserverpb.AuthenticateRequest;
+import kv.api.pb.etcdserverpb.CompactionRequest;
+import kv.api.pb.etcdserverpb.Compare;
+import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
+import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
+import kv.api.pb.v3electionpb.ResignRequest;
+import kv.api.pb.v3lockpb.UnlockRequest;
 import kv.member.loop.Clock;
 import kv.plugin.storage.heap.HeapEngine;
 import kv.plugin.storage.heap.HeapState;
@@ -83,6 +95,32 @@ class AddressLimitTest implements Clock {
         assertThrows(KvException.class, () -> limits.admitPassword(BLOCKED));
         nowNs += TimeUnit.MILLISECONDS.toNanos(500);
         assertDoesNotThrow(() -> limits.admitPassword(BLOCKED));
+    }
+
+    @Test
+    void aBlockedAddressMayStillFreeWhatItHolds() {
+        var delete = RequestOp.newBuilder()
+                .setRequestDeleteRange(DeleteRangeRequest.getDefaultInstance());
+        for (MessageLite request : List.of(UnlockRequest.getDefaultInstance(),
+                ResignRequest.getDefaultInstance(), LeaseRevokeRequest.getDefaultInstance(),
+                DeleteRangeRequest.getDefaultInstance(), CompactionRequest.getDefaultInstance(),
+                AlarmRequest.newBuilder().setAction(AlarmAction.DEACTIVATE).build(),
+                TxnRequest.newBuilder().addSuccess(delete).build())) {
+            for (int i = 0; i < 100; i++) {
+                assertDoesNotThrow(() -> limits.admit(new Call(1, "any", request)));
+            }
+        }
+    }
+
+    @Test
+    void whatOnlyLooksLikeAnUnlockIsRefused() {
+        var read = RequestOp.newBuilder().setRequestRange(RangeRequest.getDefaultInstance());
+        for (MessageLite request : List.of(
+                DeleteRangeRequest.newBuilder().setRangeEnd(ByteString.copyFromUtf8("z")).build(),
+                TxnRequest.newBuilder().addCompare(Compare.getDefaultInstance()).build(),
+                TxnRequest.newBuilder().addFailure(read).build())) {
+            assertThrows(KvException.class, () -> limits.admit(new Call(1, "any", request)));
+        }
     }
 
     @Test
