@@ -26,7 +26,7 @@
 #define CLAIM_ONLY_UNCHANGED_KEY 9
 #define REMOVE_ONLY_OWN_WRITE 10
 #define ADOPTER_SPARES_FIRST_KEY 11
-#define CANCELLED_ENTRY_STAYS 12
+#define FIRST_AT_CREATION_STAYS 12
 
 #ifndef WITHOUT
 #define WITHOUT 0
@@ -40,6 +40,7 @@ mtype = { ENTER, CLAIM, WAIT, CLEAN_UP, DONE };
 
 byte term = 1;
 bool besideEtcd;
+byte startedCalls;
 
 /* The queue of the lock, as of the end of the log. A revision of 0 means that the key is absent. */
 bool olderKey = true;
@@ -111,7 +112,8 @@ inline onResult() {
     :: step == CLEAN_UP -> begin(DONE)
     :: step != CLEAN_UP && cancelled ->
         if
-        :: step == ENTER && creator && !has(CANCELLED_ENTRY_STAYS) -> begin(CLEAN_UP)
+        :: step == ENTER && !etcd && !(creator && first && has(FIRST_AT_CREATION_STAYS)) ->
+            begin(CLEAN_UP)
         :: step == CLAIM && !needsClaim -> begin(CLEAN_UP)
         :: else -> begin(DONE)
         fi
@@ -131,7 +133,8 @@ inline onResult() {
 /* WaitingProposals: what was sent in a term before this one is lost. */
 inline repeatLost(laterTerm) {
     if
-    :: repeatable && sentTerm < laterTerm && (step != CLEAN_UP || !has(NO_REPEAT_OF_CLEAN_UP)) ->
+    :: repeatable && sentTerm < laterTerm && (step != CLEAN_UP || !has(NO_REPEAT_OF_CLEAN_UP)
+            || startedCalls == CALLS && !besideEtcd) ->
         queued++; repeated = true;
         repeatable = !has(QUEUE_ONLY_ONCE)
     :: else
@@ -179,6 +182,7 @@ active [CALLS] proctype call() {
         :: etcd = true; besideEtcd = true
         :: skip
         fi;
+        startedCalls++;
         begin(ENTER)
     }
 end:

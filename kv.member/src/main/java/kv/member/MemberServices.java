@@ -168,7 +168,8 @@ public final class MemberServices {
         versions = new VersionMonitor(
                 survey, agreement, loops::leadingTerm, state.cluster(), context.proposer());
         leases = newLeases(leaseThread);
-        var times = new LeaseTimes(context, leases);
+        var times = new LeaseTimes(
+                context, leases, loops.apply()::run, loops.quarantine()::withholdsData);
         LeaderChangeWaits leaderChanges = newLeaderChanges();
         leaseRouting = new LeaseRouting(context, times, loops.raft(),
                 new LeaderRoutes(world.network(), leaderChanges, world.clock()), world.clock(),
@@ -201,10 +202,11 @@ public final class MemberServices {
     /// Adds locks and elections, which call the other services, and puts all behind the gate.
     private void guard(Services basic) {
         Services all = basic
-                .with(LockService.class, new MemberLock(
-                        gate.guard(basic, CallOrigin.LOCK), context::checkPermissions))
+                .with(LockService.class, new MemberLock(gate.guard(basic, CallOrigin.LOCK),
+                        context::checkPermissions, survey::allLastRanKvd))
                 .with(ElectionService.class, new MemberElection(
-                        gate.guard(basic, CallOrigin.ELECTION), context::checkPermissions));
+                        gate.guard(basic, CallOrigin.ELECTION), context::checkPermissions,
+                        survey::allLastRanKvd));
         guarded.put(CallOrigin.CLIENT, gate.guard(all, CallOrigin.CLIENT));
         guarded.put(CallOrigin.PROCESS, gate.guard(all, CallOrigin.PROCESS));
     }

@@ -80,6 +80,16 @@ public class TrackedCall implements CallContext, ClientLimits.LimitedCall {
         return context instanceof CleanUpCall;
     }
 
+    /// Whether this is a clean-up that must not [arrive late][CleanUpCall#mayArriveLate()].
+    public final boolean isPromptCleanUp() {
+        return context instanceof CleanUpCall cleanUp && !cleanUp.mayArriveLate();
+    }
+
+    /// Whether the client has left, and the member waits for the result in order to undo it.
+    public final boolean awaitsUndo() {
+        return context instanceof UndoableCall && cancelled();
+    }
+
     /// Makes further checks ignore the call's token and certificate.
     public final TrackedCall anonymize() {
         anonymous = true;

@@ -3,6 +3,7 @@ package kv.member.consensus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import kv.api.ErrorCode;
@@ -18,12 +19,16 @@ import kv.member.consensus.command.ProposalRegistry;
 ///    stays in the registry until it is applied or presumed lost.
 /// 2. When an entry of a later term is applied, a [repeatable][PendingProposal#repeatable()]
 ///    proposal is made again. Any other one fails shortly after that.
-/// 3. A proposal that its client has given up fails instead of entering the Raft core.
+/// 3. A proposal that its client has given up fails instead of entering the Raft core. If it has
+///    entered, and [is to be undone][PendingProposal#awaitsUndo()], its deadline is much later.
 final class WaitingProposals {
 
     /// Number of ticks to wait longer, in case the old leader has passed a proposal without a term
     /// on to the new one.
     private static final int GRACE_TICKS = 5;
+    /// How long beyond its deadline a write is awaited in order to be undone. One that was lost on
+    /// its way to a leader that stays has no other end.
+    private static final long UNDO_WAIT_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final ProposalRegistry registry;
     private final LongFunction<ErrorCode> timeout;
@@ -96,7 +101,9 @@ final class WaitingProposals {
     /// make each attempt time out before its turn.
     void tick(long nowNs) {
         registry.forEach(proposal -> {
-            if (proposal.leaderTerm() != 0 || proposal.deadlineNs() - nowNs > 0) {
+            long overdueNs = nowNs - proposal.deadlineNs();
+            if (proposal.leaderTerm() != 0 || overdueNs < 0
+                    || overdueNs < UNDO_WAIT_NS && proposal.awaitsUndo()) {
                 return;
             }
             if (proposal.handedTerm() == 0 || proposal.isPresumedLost(nowNs)) {
@@ -114,11 +121,11 @@ final class WaitingProposals {
         }
     }
 
-    /// Fails the clean-ups, because the leader cannot be reached. etcd loses them then, so they
-    /// must not arrive later. See "Locks and elections" in `docs/internals/consensus.md`.
+    /// Fails the prompt clean-ups, because the leader cannot be reached. etcd loses them then, so
+    /// they must not arrive later. See "Locks and elections" in `docs/internals/consensus.md`.
     void failCleanUps() {
         registry.forEach(proposal -> {
-            if (proposal.cleansUp()) {
+            if (proposal.isPromptCleanUp()) {
                 fail(proposal, new KvException(ErrorCode.TIMEOUT));
             }
         });

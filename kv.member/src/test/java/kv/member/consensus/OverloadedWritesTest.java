@@ -324,7 +324,8 @@ class OverloadedWritesTest {
         ClientCall call = ClientCall.unlimited();
         var cleanUp = (CallContext) Proxy.newProxyInstance(CleanUpCall.class.getClassLoader(),
                 new Class<?>[] {CallContext.class, CleanUpCall.class},
-                (proxy, method, arguments) -> method.invoke(call, arguments));
+                (proxy, method, arguments) -> method.getDeclaringClass() == CleanUpCall.class
+                        ? Boolean.TRUE : method.invoke(call, arguments));
 
         assertEquals(ScriptedWrite.APPLIED, leader.put("a", 0, cleanUp).outcome());
     }

@@ -332,6 +332,11 @@ class RepeatedProposalsTest {
     private static final class CleanUp implements CleanUpCall {
 
         @Override
+        public boolean mayArriveLate() {
+            return false;
+        }
+
+        @Override
         public Executor loop() {
             return Runnable::run;
         }

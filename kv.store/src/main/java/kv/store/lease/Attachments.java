@@ -44,6 +44,22 @@ final class Attachments {
 
     /// The key index of the attachments and its newest revision.
     record State(IndexRoot root, long revision) {
+
+        byte[] forEachKey(long lease, byte[] from, long limit, Consumer<byte[]> action) {
+            IndexCursor cursor = root.cursor(entry(lease, from), end(lease));
+            long passed = 0;
+            while (cursor.next()) {
+                Hit hit = cursor.at(revision);
+                if (hit != null) {
+                    byte[] key = Arrays.copyOfRange(hit.key(), Long.BYTES, hit.key().length);
+                    action.accept(key);
+                    if (++passed == limit) {
+                        return key;
+                    }
+                }
+            }
+            return null;
+        }
     }
 
     /// Collects the keys of a restored key index that have a lease.
@@ -103,20 +119,7 @@ final class Attachments {
 
     /// @return the last key if there were `limit` of them, otherwise null
     byte[] forEachKey(long lease, byte[] from, long limit, Consumer<byte[]> action) {
-        State state = state();
-        IndexCursor cursor = state.root.cursor(entry(lease, from), end(lease));
-        long passed = 0;
-        while (cursor.next()) {
-            Hit hit = cursor.at(state.revision);
-            if (hit != null) {
-                byte[] key = Arrays.copyOfRange(hit.key(), Long.BYTES, hit.key().length);
-                action.accept(key);
-                if (++passed == limit) {
-                    return key;
-                }
-            }
-        }
-        return null;
+        return state().forEachKey(lease, from, limit, action);
     }
 
     synchronized HeapFootprint footprint() {

@@ -127,6 +127,12 @@ public final class Lessor {
         attachments.forEachKey(id, action);
     }
 
+    /// The keys of a lease, for any thread to read later; empty if the lease does not exist. Called
+    /// on kvd-apply between two entries: other threads see the changes of an entry one at a time.
+    public Optional<FrozenLeaseKeys> freezeKeys(long id) {
+        return find(id).map(lease -> new FrozenLeaseKeys(id, attachments.state()));
+    }
+
     /// Passes the keys of a lease to `deletion` in byte order, which must detach each of them.
     public void drainKeys(long id, Consumer<byte[]> deletion) {
         attachments.drain(id, deletion);

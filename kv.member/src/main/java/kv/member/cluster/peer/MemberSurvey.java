@@ -192,6 +192,13 @@ public final class MemberSurvey {
                 && programs().mayHaveEtcdBefore(first);
     }
 
+    /// Whether each other member has last reported kvd. Unlike [#programMix()], this holds while a
+    /// member is down.
+    public boolean allLastRanKvd() {
+        return membership.get().members().stream().allMatch(member -> member.id() == selfId
+                || lastProgram(member.id()).filter(ReportedProgram::isKvd).isPresent());
+    }
+
     /// Whether all members run kvd, some run etcd, or that is unknown. A response of kvd counts
     /// only while the link to that member lasts, because a member that has stopped may come back as
     /// etcd.

@@ -75,9 +75,14 @@ public final class PendingProposal implements Runnable {
         return call != null;
     }
 
-    /// Whether the member makes the proposal for a client that no longer waits.
-    public boolean cleansUp() {
-        return call != null && call.isCleanUp();
+    /// See [TrackedCall#isPromptCleanUp()].
+    public boolean isPromptCleanUp() {
+        return call != null && call.isPromptCleanUp();
+    }
+
+    /// Whether the proposal is under way, and the member needs its result in order to undo it.
+    public boolean awaitsUndo() {
+        return handedTerm() != 0 && call != null && call.awaitsUndo();
     }
 
     /// The address of the client; null for a command of the member itself.
@@ -154,7 +159,7 @@ public final class PendingProposal implements Runnable {
     /// [#handedTerm()] is applied. It must then be certainly lost, and a client must wait for it;
     /// see `docs/internals/consensus.md`. Called on kvd-raft.
     public boolean repeatable() {
-        return handing.repeatable() && call != null && !call.isCleanUp() && !answered();
+        return handing.repeatable() && call != null && !call.isPromptCleanUp() && !answered();
     }
 
     /// The term in which the raft core has accepted the proposal, 0 while it waits for a leader.

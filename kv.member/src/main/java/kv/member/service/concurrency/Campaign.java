@@ -38,10 +38,4 @@ final class Campaign extends QueuedCall<CampaignResponse> {
     KvException keyLostError() {
         return LeaderKeys.notLeader();
     }
-
-    /// As in etcd, the key stays until its lease ends.
-    @Override
-    boolean removesKeyAfterError() {
-        return false;
-    }
 }

@@ -46,13 +46,15 @@ final class LocalServices {
     /// @param kv stores the keys of the queue
     /// @param lease deletes a client's key when the client stops renewing its lease
     /// @param watch reports deleted keys
+    /// @param allRunKvd returns whether all members run kvd, and so claim the keys that they adopt
     record Backend(KvService kv, LeaseService lease, WatchService watch,
-            PermissionCheck permissions) {
+            PermissionCheck permissions, BooleanSupplier allRunKvd) {
 
-        static Backend of(Services services, PermissionCheck permissions) {
+        static Backend of(
+                Services services, PermissionCheck permissions, BooleanSupplier allRunKvd) {
             return new Backend(services.find(KvService.class).orElseThrow(),
                     services.find(LeaseService.class).orElseThrow(),
-                    services.find(WatchService.class).orElseThrow(), permissions);
+                    services.find(WatchService.class).orElseThrow(), permissions, allRunKvd);
         }
     }
 
@@ -108,12 +110,26 @@ final class LocalServices {
         }
     }
 
-    /// Cleans up after a call that has ended, without its deadline, and in one attempt whose result
-    /// is ignored. The client may have lost its rights, so they are not checked.
+    /// Cleans up after a call that has ended, without its deadline. The client may have lost its
+    /// rights, so they are not checked. Among members of kvd, a clean-up that times out is
+    /// repeated. Beside etcd, a late one could take the key of a retry.
     ///
-    /// @param request must change only what the call itself has written
+    /// @param request must change only what the call itself has written or found
     void cleanUp(TxnRequest request) {
-        start(() -> backend.kv().txn(NestedCall.cleanUp(call), request, reply(response -> { })));
+        boolean mayArriveLate = backend.allRunKvd().getAsBoolean();
+        LocalServices attempt = onError(refusal -> {
+            if (isTimeout(refusal) && backend.allRunKvd().getAsBoolean()) {
+                cleanUp(request);
+            }
+        });
+        attempt.start(() -> backend.kv().txn(NestedCall.cleanUp(call, mayArriveLate), request,
+                attempt.reply(response -> { })));
+    }
+
+    /// A timeout has taken its time, so a repetition needs no pause.
+    private static boolean isTimeout(KvException refusal) {
+        return refusal.getMessage().startsWith(ErrorCode.TIMEOUT.text())
+                || refusal.getMessage().equals("context deadline exceeded");
     }
 
     void range(RangeRequest request, Consumer<RangeResponse> answered) {
@@ -122,6 +138,11 @@ final class LocalServices {
 
     void txn(TxnRequest request, Consumer<TxnResponse> answered) {
         start(() -> backend.kv().txn(step(), request, reply(answered)));
+    }
+
+    /// Like [#txn], but also responds if the write takes effect long after the client has left.
+    void undoableTxn(TxnRequest request, Consumer<TxnResponse> answered) {
+        start(() -> backend.kv().txn(NestedCall.undoable(call, login), request, reply(answered)));
     }
 
     void delete(DeleteRangeRequest request, Consumer<DeleteRangeResponse> answered) {

@@ -32,9 +32,4 @@ final class LockAttempt extends QueuedCall<LockResponse> {
     KvException keyLostError() {
         return new KvException(StatusCode.UNKNOWN, "mutex: session is expired");
     }
-
-    @Override
-    boolean removesKeyAfterError() {
-        return true;
-    }
 }

@@ -1,5 +1,6 @@
 package kv.member.service.concurrency;
 
+import java.util.function.BooleanSupplier;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.v3electionpb.CampaignRequest;
@@ -22,8 +23,10 @@ public final class MemberElection implements ElectionService {
     private final LocalServices.Backend backend;
 
     /// @param services this member's services, of which KV, lease and watch are used
-    public MemberElection(Services services, PermissionCheck permissions) {
-        backend = LocalServices.Backend.of(services, permissions);
+    /// @param allRunKvd returns whether all members run kvd
+    public MemberElection(
+            Services services, PermissionCheck permissions, BooleanSupplier allRunKvd) {
+        backend = LocalServices.Backend.of(services, permissions, allRunKvd);
     }
 
     @Override

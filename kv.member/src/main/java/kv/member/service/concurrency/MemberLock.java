@@ -1,5 +1,6 @@
 package kv.member.service.concurrency;
 
+import java.util.function.BooleanSupplier;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
 import kv.api.pb.v3lockpb.LockRequest;
 import kv.api.pb.v3lockpb.LockResponse;
@@ -16,8 +17,10 @@ public final class MemberLock implements LockService {
     private final LocalServices.Backend backend;
 
     /// @param services this member's services, of which KV, lease and watch are used
-    public MemberLock(Services services, PermissionCheck permissions) {
-        backend = LocalServices.Backend.of(services, permissions);
+    /// @param allRunKvd returns whether all members run kvd
+    public MemberLock(
+            Services services, PermissionCheck permissions, BooleanSupplier allRunKvd) {
+        backend = LocalServices.Backend.of(services, permissions, allRunKvd);
     }
 
     @Override

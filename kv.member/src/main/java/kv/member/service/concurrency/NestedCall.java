@@ -5,6 +5,7 @@ import java.util.concurrent.Executor;
 import kv.api.service.CallContext;
 import kv.member.call.CleanUpCall;
 import kv.member.call.KeptLogin;
+import kv.member.call.UndoableCall;
 
 /// A call to one of this member's services, made on behalf of a client's call. It has the same
 /// caller and event loop, and can be cancelled separately. Confined to that event loop, except
@@ -20,13 +21,28 @@ sealed class NestedCall implements CallContext {
 
     private static final class CleanUp extends NestedCall implements CleanUpCall {
 
-        CleanUp(CallContext whole) {
+        private final boolean mayArriveLate;
+
+        CleanUp(CallContext whole, boolean mayArriveLate) {
             super(whole, new KeptLogin(), true);
+            this.mayArriveLate = mayArriveLate;
+        }
+
+        @Override
+        public boolean mayArriveLate() {
+            return mayArriveLate;
         }
 
         @Override
         public boolean internal() {
             return true;
+        }
+    }
+
+    private static final class Undoable extends NestedCall implements UndoableCall {
+
+        Undoable(CallContext whole, KeptLogin login) {
+            super(whole, login, false);
         }
     }
 
@@ -41,14 +57,19 @@ sealed class NestedCall implements CallContext {
         return new NestedCall(whole, login, false);
     }
 
+    /// Like [#within], for a write whose result is needed even if the client gives up.
+    static NestedCall undoable(CallContext whole, KeptLogin login) {
+        return new Undoable(whole, login);
+    }
+
     /// Creates a call without a deadline, which only [#end] cancels.
     static NestedCall detached(CallContext whole, KeptLogin login) {
         return new NestedCall(whole, login, true);
     }
 
-    /// Creates a detached call with the member's own rights, whose write is not proposed again.
-    static NestedCall cleanUp(CallContext whole) {
-        return new CleanUp(whole);
+    /// Creates a detached call with the member's own rights.
+    static NestedCall cleanUp(CallContext whole, boolean mayArriveLate) {
+        return new CleanUp(whole, mayArriveLate);
     }
 
     /// Cancels this call, but not the client's call. Does nothing if it has already ended.

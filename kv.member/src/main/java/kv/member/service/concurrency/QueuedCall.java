@@ -2,7 +2,6 @@ package kv.member.service.concurrency;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import java.util.Optional;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.TxnRequest;
@@ -13,8 +12,7 @@ import kv.api.service.Reply;
 
 /// One `Lock` or `Campaign` call. It puts the client's key into the queue, or adopts the key that
 /// an earlier call with the same lease has left there. It responds when the key is first, and
-/// removes the key if the client gives up or loses its access before that. Confined to the call's
-/// event loop.
+/// removes the key if the call is cancelled or fails before that. Confined to the call's event loop.
 ///
 /// The client may meanwhile have called again, at any member. "Locks and elections" in
 /// `docs/internals/consensus.md` shows why the removal never takes a key that such a call was
@@ -30,7 +28,7 @@ abstract class QueuedCall<R extends MessageLite> {
     private boolean clientGaveLease;
     /// The request that enters the queue. Its permissions are needed until the grant.
     private TxnRequest entry;
-    /// Removes the key as this call has written it; null if the key must stay.
+    /// Removes the key as this call has last written or found it; null if the key must stay.
     private TxnRequest removal;
     private boolean ended;
 
@@ -58,10 +56,6 @@ abstract class QueuedCall<R extends MessageLite> {
     /// The error for a call whose key was deleted while it waited.
     abstract KvException keyLostError();
 
-    /// Whether a call that fails while it waits removes its key, although its client still has
-    /// access.
-    abstract boolean removesKeyAfterError();
-
     /// Begins the call.
     ///
     /// @param lease the client's lease; 0 if the member must grant one
@@ -75,16 +69,18 @@ abstract class QueuedCall<R extends MessageLite> {
     private void enterQueue(long lease) {
         ByteString key = queue.key(lease);
         entry = queue.enter(key, value(ByteString.EMPTY), lease);
-        services.txn(entry, response -> {
+        services.undoableTxn(entry, response -> {
             ResponseHeader header = response.getHeader();
             long firstRevision = row(response, 1).getCreateRevision();
             if (response.getSucceeded()) {
                 onCreated(new QueuePosition(key, lease, header.getRevision(), header),
-                        firstRevision);
+                        header.getRevision() == firstRevision);
             } else {
                 KeyValue found = row(response, 0);
-                adopt(new QueuePosition(key, lease, found.getCreateRevision(), header), found,
-                        found.getCreateRevision() == firstRevision);
+                long created = found.getCreateRevision();
+                proceed(queue.removeUnlessFirst(key, created, found.getModRevision()),
+                        () -> adopt(new QueuePosition(key, lease, created, header), found,
+                                created == firstRevision));
             }
         });
     }
@@ -93,15 +89,23 @@ abstract class QueuedCall<R extends MessageLite> {
         return response.getResponses(operation).getResponseRange().getKvs(0);
     }
 
-    /// Continues after the key was created. A call that was cancelled meanwhile leaves its key, as
-    /// in etcd, because a retry may have been granted it without a write. But the key is removed if
-    /// the member has granted the lease, which no retry can name.
-    private void onCreated(QueuePosition place, long firstRevision) {
-        removal = KeyQueue.remove(place.key(), place.createRevision());
-        if (!ended) {
-            await(place, place.createRevision() == firstRevision);
-        } else if (!clientGaveLease) {
-            services.cleanUp(removal);
+    /// Continues after the key was created. A key that is first at once must stay, because a retry
+    /// may be granted it without a write. But no retry can name a lease that the member has
+    /// granted.
+    private void onCreated(QueuePosition place, boolean first) {
+        proceed(first && clientGaveLease ? null
+                : KeyQueue.remove(place.key(), place.createRevision()), () -> await(place, first));
+    }
+
+    /// Goes on after a write, or undoes it if the call has ended meanwhile.
+    ///
+    /// @param newRemoval null if the key must stay
+    private void proceed(TxnRequest newRemoval, Runnable next) {
+        removal = newRemoval;
+        if (ended) {
+            cleanUp();
+        } else {
+            next.run();
         }
     }
 
@@ -123,7 +127,7 @@ abstract class QueuedCall<R extends MessageLite> {
     private void claim(QueuePosition place, KeyValue found, boolean first) {
         ByteString value = value(found.getValue());
         long lease = value.equals(found.getValue()) ? found.getLease() : place.lease();
-        services.txn(KeyQueue.rewrite(found, value, lease), response -> {
+        services.undoableTxn(KeyQueue.rewrite(found, value, lease), response -> {
             if (response.getSucceeded()) {
                 onClaimed(place, response.getHeader().getRevision(), first);
             } else {
@@ -133,12 +137,8 @@ abstract class QueuedCall<R extends MessageLite> {
     }
 
     private void onClaimed(QueuePosition place, long revision, boolean first) {
-        removal = queue.removeUnlessFirst(place.key(), place.createRevision(), revision);
-        if (ended) {
-            services.cleanUp(removal);
-        } else {
-            await(place, first);
-        }
+        proceed(queue.removeUnlessFirst(place.key(), place.createRevision(), revision),
+                () -> await(place, first));
     }
 
     private void await(QueuePosition place, boolean first) {
@@ -155,40 +155,47 @@ abstract class QueuedCall<R extends MessageLite> {
         services.denial(entry).ifPresentOrElse(this::onRefused, () -> complete(place, header));
     }
 
+    /// The client may have left before [#onCancelled] runs.
     private void complete(QueuePosition place, ResponseHeader header) {
-        if (end(false)) {
+        if (call.cancelled()) {
+            onCancelled();
+        } else if (end()) {
             reply.complete(response(place, header));
         }
     }
 
     private void onKeyLost() {
-        if (end(false)) {
+        if (end()) {
             reply.fail(keyLostError());
         }
     }
 
-    /// A step may fail because of the cancellation before [#onCancelled] runs.
     private void onRefused(KvException refusal) {
-        boolean accessLost = Optional.ofNullable(entry).flatMap(services::denial).isPresent();
-        if (end(call.cancelled() || accessLost || removesKeyAfterError())) {
+        if (end()) {
+            cleanUp();
             reply.fail(refusal);
         }
     }
 
     private void onCancelled() {
-        end(true);
+        if (end()) {
+            cleanUp();
+        }
     }
 
     /// Returns false if the call has already ended.
-    private boolean end(boolean removeKey) {
+    private boolean end() {
         if (ended) {
             return false;
         }
         ended = true;
         queue.stopWaiting();
-        if (removeKey && removal != null) {
+        return true;
+    }
+
+    private void cleanUp() {
+        if (removal != null) {
             services.cleanUp(removal);
         }
-        return true;
     }
 }

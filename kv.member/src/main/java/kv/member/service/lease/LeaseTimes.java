@@ -3,7 +3,9 @@ package kv.member.service.lease;
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import kv.api.ErrorCode;
@@ -13,9 +15,11 @@ import kv.api.pb.etcdserverpb.LeaseStatus;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.service.CallContext;
+import kv.member.call.DataWithholding;
 import kv.member.service.ReadLane;
 import kv.member.service.ServiceContext;
 import kv.member.service.lease.expiry.LeaseLoop;
+import kv.store.lease.FrozenLeaseKeys;
 import kv.store.lease.Lease;
 import kv.store.lease.Lessor;
 import kv.store.range.ReadBudget;
@@ -24,7 +28,10 @@ import kv.store.range.ReadBudget;
 /// Any thread.
 ///
 /// @param leases the loop that counts the remaining time
-public record LeaseTimes(ServiceContext context, LeaseLoop leases) {
+/// @param betweenEntries runs a task on kvd-apply
+/// @param withholdsData returns whether this member must not serve its data
+public record LeaseTimes(ServiceContext context, LeaseLoop leases, Executor betweenEntries,
+        BooleanSupplier withholdsData) {
 
     private static final long NS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
@@ -52,18 +59,18 @@ public record LeaseTimes(ServiceContext context, LeaseLoop leases) {
     /// @param call the response counts as its memory until its loop has taken it
     void timeToLive(CallContext call, LeaseTimeToLiveRequest request,
             Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
-        ReadLane lane = request.getKeys() ? ReadLane.LARGE : ReadLane.SHORT;
-        leases.whenCurrent(Runnable::run, () -> context.pool().memory().read(call, lane,
-                budget -> answer.accept(timeToLive(request, budget)), refused::accept));
+        Consumer<LeaseTimeToLiveResponse> withTime = request.getKeys()
+                ? time -> listKeys(call, request, time, answer, refused) : answer;
+        leases.whenCurrent(Runnable::run, () -> context.pool().memory().read(call, ReadLane.SHORT,
+                budget -> withTime.accept(time(request)), refused::accept));
     }
 
-    /// Creates the response about an existing lease.
+    /// Creates the response without keys.
     ///
     /// @throws KvException if this member does not count the lease's time
-    private LeaseTimeToLiveResponse timeToLive(LeaseTimeToLiveRequest request, ReadBudget budget) {
+    private LeaseTimeToLiveResponse time(LeaseTimeToLiveRequest request) {
         LeaseTimeToLiveResponse.Builder response = start(request);
-        Lessor lessor = context.view().get().lessor();
-        Optional<Lease> found = lessor.find(request.getID());
+        Optional<Lease> found = context.view().get().lessor().find(request.getID());
         if (found.isPresent()) {
             Lease lease = found.get();
             long remainingNs = leases.remainingNs(lease);
@@ -71,37 +78,49 @@ public record LeaseTimes(ServiceContext context, LeaseLoop leases) {
                 throw new KvException(ErrorCode.LEADER_CHANGED);
             }
             response.setTTL(remainingNs / NS_PER_SECOND).setGrantedTTL(lease.grantedTtlSeconds());
-            if (request.getKeys()) {
-                listKeys(lessor, request.getID(), response, budget);
-            }
         }
         return response.build();
     }
 
-    /// Adds the keys of a lease to the leader's response, after a linearizable read. Reports the
-    /// lease as missing if it has ended since that response.
+    /// Adds the keys of a lease to the leader's response, after a linearizable read.
     ///
     /// @param call the response counts as its memory until its loop has taken it
     void addKeys(CallContext call, LeaseTimeToLiveRequest request, LeaseTimeToLiveResponse time,
             Consumer<LeaseTimeToLiveResponse> answer, Consumer<KvException> refused) {
-        Consumer<ReadBudget> read = budget -> {
-            Lessor lessor = context.view().get().lessor();
-            LeaseTimeToLiveResponse.Builder response = time.toBuilder();
-            listKeys(lessor, request.getID(), response, budget);
-            answer.accept(
-                    lessor.find(request.getID()).isPresent() ? response.build() : missing(request));
-        };
-        context.reads().linearizable(call,
-                () -> context.pool().memory().read(call, ReadLane.LARGE, read, refused),
-                refused);
+        context.reads().linearizable(
+                call, () -> listKeys(call, request, time, answer, refused), refused);
     }
 
-    private static void listKeys(Lessor lessor, long leaseId,
-            LeaseTimeToLiveResponse.Builder response, ReadBudget budget) {
-        lessor.forEachKey(leaseId, key -> {
+    /// Lists the keys as they are between two entries, because one entry may attach or delete many.
+    /// Reports the lease as missing if it has ended since `time`.
+    void listKeys(CallContext call, LeaseTimeToLiveRequest request,
+            LeaseTimeToLiveResponse time, Consumer<LeaseTimeToLiveResponse> answer,
+            Consumer<KvException> refused) {
+        if (withholdsData.getAsBoolean()) { // the request of an etcd follower has passed no gate
+            refused.accept(DataWithholding.refusal());
+            return;
+        }
+        betweenEntries.execute(() -> {
+            try {
+                Optional<FrozenLeaseKeys> keys = context.view().get().lessor()
+                        .freezeKeys(request.getID()).filter(any -> time.getGrantedTTL() > 0);
+                context.pool().memory().read(call, ReadLane.LARGE, budget -> answer.accept(
+                        keys.isPresent() ? withKeys(time, keys.get(), budget) : missing(request)),
+                        refused);
+            } catch (KvException refusal) {
+                refused.accept(refusal);
+            }
+        });
+    }
+
+    private static LeaseTimeToLiveResponse withKeys(
+            LeaseTimeToLiveResponse time, FrozenLeaseKeys keys, ReadBudget budget) {
+        LeaseTimeToLiveResponse.Builder response = time.toBuilder();
+        keys.forEach(key -> {
             budget.take(key.length + KEY_BYTES);
             response.addKeys(ByteString.copyFrom(key));
         });
+        return response.build();
     }
 
     /// Lists all leases. As in etcd, the first ones are those that expire first.

@@ -20,7 +20,7 @@ class NestedCallTest {
     @Test
     void aStepIsGivenUpWithItsClientsCallAndACleanUpIsNot() {
         NestedCall step = NestedCall.within(client, login);
-        NestedCall cleanUp = NestedCall.cleanUp(client);
+        NestedCall cleanUp = NestedCall.cleanUp(client, true);
 
         client.cancel();
 
@@ -34,7 +34,7 @@ class NestedCallTest {
     void onlyACleanUpHasMoreRightsThanItsCaller() {
         assertFalse(NestedCall.within(client, login).internal());
         assertTrue(NestedCall.within(new InternalCall(), login).internal());
-        assertTrue(NestedCall.cleanUp(client).internal());
+        assertTrue(NestedCall.cleanUp(client, true).internal());
     }
 
     @Test

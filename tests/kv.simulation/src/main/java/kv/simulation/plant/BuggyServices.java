@@ -60,7 +60,7 @@ final class BuggyServices {
             return call(kv, method, args);
         });
         return real.with(LockService.class,
-                new MemberLock(real.with(KvService.class, blind), (_, _) -> { }));
+                new MemberLock(real.with(KvService.class, blind), (_, _) -> { }, () -> true));
     }
 
     /// Creates services that restart a watcher after a compacted range without informing the

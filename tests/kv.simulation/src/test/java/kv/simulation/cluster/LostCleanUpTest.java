@@ -14,7 +14,7 @@ import kv.simulation.world.ImpatientCall;
 import kv.simulation.world.SimulatedCall;
 import org.junit.jupiter.api.Test;
 
-/// A client gives up a waiting `Lock` at a follower, just after the leader has gone silent.
+/// A client gives up a `Lock` at a follower, while the cluster commits nothing.
 class LostCleanUpTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
@@ -24,10 +24,8 @@ class LostCleanUpTest {
     private final Machine leader = steady.leader();
     private final Machine follower = steady.cluster().machines().get((leader.number() + 1) % 3);
 
-    /// The lost clean-up must not be proposed again. A client's retry at an etcd member would adopt
-    /// the lock key without a write, so nothing would stop the clean-up from deleting it.
     @Test
-    void aCleanUpThatIsLostWithTheLeaderIsNotRepeated() {
+    void aCleanUpThatIsLostWithTheLeaderIsRepeated() {
         lock(1);
         ImpatientCall waiting = lock(2);
         assertEquals(2, queueLength());
@@ -37,19 +35,40 @@ class LostCleanUpTest {
         waiting.cancel();
         steady.runScenario(() -> steady.runFor(3 * SECOND_NS, () -> { }));
 
-        assertTrue(follower.running().member().loops().raft().state().proposalsRepeated() > 0,
-                "the writes of waiting clients are repeated");
-        assertEquals(2, queueLength());
+        assertEquals(1, queueLength());
     }
 
-    private ImpatientCall lock(long lease) {
-        var services = steady.cluster().services(follower);
+    /// No disk syncs for longer than the request timeout.
+    @Test
+    void aKeyThatIsCreatedLongAfterItsCallWasCancelledIsRemoved() {
+        lock(1);
+        ImpatientCall slow = grant(2);
+        steady.clients().forEach(SteadyClient::allowFailures);
+        steady.cluster().machines().forEach(machine -> machine.stallDisk(12 * SECOND_NS));
+        lock(slow, 2);
+        slow.cancel();
+        steady.runScenario(() -> steady.runFor(20 * SECOND_NS, () -> { }));
+
+        assertTrue(steady.cluster().checkers().committedLog().model().changes().stream()
+                .anyMatch(change -> change.lease() == 2), "the key has existed");
+        assertEquals(1, queueLength());
+    }
+
+    private ImpatientCall grant(long lease) {
         var call = new ImpatientCall(new SimulatedCall(follower.running().loop()), Long.MAX_VALUE);
-        LeaseClient.leases(services).leaseGrant(call,
+        LeaseClient.leases(steady.cluster().services(follower)).leaseGrant(call,
                 LeaseGrantRequest.newBuilder().setID(lease).setTTL(60).build(),
                 new AwaitedReply<>());
         steady.runFor(SECOND_NS / 10, () -> { });
-        services.find(LockService.class).orElseThrow().lock(call,
+        return call;
+    }
+
+    private ImpatientCall lock(long lease) {
+        return lock(grant(lease), lease);
+    }
+
+    private ImpatientCall lock(ImpatientCall call, long lease) {
+        steady.cluster().services(follower).find(LockService.class).orElseThrow().lock(call,
                 LockRequest.newBuilder().setName(LockChecker.NAME).setLease(lease).build(),
                 new AwaitedReply<>());
         steady.runFor(SECOND_NS / 10, () -> { });

@@ -43,9 +43,10 @@ final class LockQueueFixture {
     private final List<Watch> watches = new ArrayList<>();
     private final Services services;
     private BiPredicate<CallContext, MessageLite> holdCondition = (_, _) -> false;
+    private boolean allRunKvd = true;
 
     /// A request that is held back before it reaches the KV service.
-    record HeldRequest(Runnable delivery, Reply<MessageLite> reply) {
+    record HeldRequest(Runnable delivery, CallContext call, Reply<MessageLite> reply) {
     }
 
     /// A watch that the lock or election service has opened.
@@ -77,8 +78,8 @@ final class LockQueueFixture {
     private Object holdOrPass(Method method, Object[] arguments) {
         if (holdCondition.test((CallContext) arguments[0], (MessageLite) arguments[1])) {
             holdCondition = (_, _) -> false;
-            held.add(new HeldRequest(
-                    () -> pass(method, arguments), (Reply<MessageLite>) arguments[2]));
+            held.add(new HeldRequest(() -> pass(method, arguments), (CallContext) arguments[0],
+                    (Reply<MessageLite>) arguments[2]));
         } else {
             pass(method, arguments);
         }
@@ -96,11 +97,18 @@ final class LockQueueFixture {
     }
 
     MemberLock locks() {
-        return new MemberLock(services, world.member().services().context()::checkPermissions);
+        return new MemberLock(
+                services, world.member().services().context()::checkPermissions, () -> allRunKvd);
     }
 
     MemberElection elections() {
-        return new MemberElection(services, world.member().services().context()::checkPermissions);
+        return new MemberElection(
+                services, world.member().services().context()::checkPermissions, () -> allRunKvd);
+    }
+
+    /// Lets the services believe that another member runs etcd.
+    void runBesideEtcd() {
+        allRunKvd = false;
     }
 
     ServedCall newCall() {

@@ -4,11 +4,14 @@ import static kv.simulation.member.LockQueueFixture.NAME;
 import static kv.simulation.member.LockQueueFixture.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.pb.v3electionpb.CampaignRequest;
@@ -16,10 +19,12 @@ import kv.api.pb.v3lockpb.LockRequest;
 import kv.api.service.ElectionService;
 import kv.api.service.LockService;
 import kv.member.call.CleanUpCall;
+import kv.member.call.UndoableCall;
 import kv.simulation.member.LockQueueFixture.HeldRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The client with lease 2 gives up a `Lock` or `Campaign`, and calls again. The requests of its
@@ -202,17 +207,82 @@ class QueueRetryTest {
         assertEquals(2, queue.rows().getLast().getLease());
     }
 
-    @Test
-    void aLockThatFailsWhileItWaitsRemovesItsKey() {
-        failWhileWaiting(CallType.LOCK);
+    @ParameterizedTest
+    @EnumSource
+    void aCallThatFailsWhileItWaitsRemovesItsKey(CallType kind) {
+        queue.holdNext((_, request) -> request instanceof RangeRequest);
+        ServedCall call = askAndExpectWait(kind);
+        queue.takeHeld().reply().fail(new KvException(ErrorCode.TIMEOUT));
+        queue.runUntilIdle();
+
+        assertEquals(ErrorCode.TIMEOUT.text(), call.refusal());
+        assertEquals(List.of("k/1"), queue.keys());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCallThatGivesUpDuringItsFirstWriteLeavesTheQueue(CallType kind) {
+        queue.holdNext((context, _) -> context instanceof UndoableCall);
+        ServedCall call = askAndExpectWait(kind);
+        queue.takeHeld().delivery().run();
+        queue.runUntilWritten();
+
+        call.leave();
 
         assertEquals(List.of("k/1"), queue.keys());
     }
 
-    @Test
-    void aCampaignThatFailsWhileItWaitsLeavesItsKeyAsInEtcd() {
-        failWhileWaiting(CallType.CAMPAIGN);
+    /// The earlier call's clean-up never arrives, as if its member had died.
+    @ParameterizedTest
+    @EnumSource
+    void aRetryThatGivesUpBeforeItsClaimLeavesTheQueue(CallType kind) {
+        giveUp(askAndExpectWait(kind));
+        holdNextClaim();
+        ServedCall retry = askAndExpectWait(kind);
 
+        retry.leave();
+
+        assertEquals(List.of("k/1"), queue.keys());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCallWhoseClientLeavesJustBeforeTheGrantLeavesTheQueue(CallType kind) {
+        ServedCall call = askAndExpectWait(kind);
+        queue.holdNext((_, request) ->
+                request instanceof RangeRequest range && range.getRangeEnd().isEmpty());
+        queue.delete("k/1");
+        HeldRequest lastRead = queue.takeHeld();
+        RangeResponse found = queue.read();
+
+        call.leaveUnnoticed();
+        lastRead.reply().complete(found);
+
+        assertEquals(List.of(), queue.keys());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etcdserver: request timed out, true", "context deadline exceeded, true",
+        "'etcdserver: request timed out, possibly due to connection lost', true",
+        "etcdserver: server stopped, false"})
+    void aCleanUpIsRepeatedAfterATimeout(String error, boolean repeated) {
+        HeldRequest cleanUp = giveUp(askAndExpectWait(CallType.LOCK));
+
+        cleanUp.reply().fail(new KvException(StatusCode.UNAVAILABLE, error));
+
+        assertTrue(((CleanUpCall) cleanUp.call()).mayArriveLate());
+        assertEquals(repeated ? List.of("k/1") : List.of("k/1", "k/2"), queue.keys());
+    }
+
+    /// A retry at an etcd member adopts the key without a write.
+    @Test
+    void besideEtcdACleanUpNeverArrivesLate() {
+        queue.runBesideEtcd();
+        HeldRequest cleanUp = giveUp(askAndExpectWait(CallType.LOCK));
+
+        cleanUp.reply().fail(new KvException(ErrorCode.TIMEOUT));
+
+        assertFalse(((CleanUpCall) cleanUp.call()).mayArriveLate());
         assertEquals(List.of("k/1", "k/2"), queue.keys());
     }
 
@@ -237,14 +307,6 @@ class QueueRetryTest {
         queue.holdNext((_, request) -> request instanceof RangeRequest);
 
         assertEquals("", ask(kind, 2).refusal());
-    }
-
-    private void failWhileWaiting(CallType kind) {
-        queue.holdNext((_, request) -> request instanceof RangeRequest);
-        ServedCall call = askAndExpectWait(kind);
-        queue.takeHeld().reply().fail(new KvException(ErrorCode.TIMEOUT));
-        queue.runUntilIdle();
-        assertEquals(ErrorCode.TIMEOUT.text(), call.refusal());
     }
 
     private void holdNextClaim() {
