@@ -53,6 +53,15 @@
         <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <!-- The client with which a member joins. -->
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.plugin.protocol.grpc</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>kvd</groupId>
       <artifactId>kv.plugin.protocol.gateway</artifactId>

@@ -14,7 +14,6 @@ import kv.api.spi.console.ConsoleOptions;
 import kv.api.spi.console.ConsoleProvider;
 import kv.api.spi.console.OwnMember;
 import kv.member.config.ListenConfig;
-import kv.member.config.RefusedStart;
 import kv.member.config.ServerConfig;
 import kv.member.log.Log;
 import kv.member.log.Logging;
@@ -77,7 +76,14 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
             plan.leavesOut("console", "--listen-admin-urls is not set");
             return bound;
         }
-        Plugin<ConsoleProvider> console = first(plugins.consoles(), "console");
+        if (plugins.consoles().isEmpty()) { // the files of kvd init ask for one, also in a library
+            plan.leavesOut("console", "no console plugin is present");
+            LOG.warn("this member has no console, because no console plugin is present",
+                    "listen-admin-urls", config.listen().admin(),
+                    "next-step", "use kvsh, or the console of another member");
+            return bound;
+        }
+        Plugin<ConsoleProvider> console = plugins.consoles().getFirst();
         ClientSession session = assembly.add(
                 Part.CONSOLE, new ConsoleSession(plugins.client(), config, clientUrl));
         Optional<Supplier<SSLEngine>> tls =
@@ -109,11 +115,5 @@ record ConsoleStart(PluginCatalog plugins, Assembly assembly, AssemblyPlan plan,
     private static boolean showsKeys(ServerConfig config, URI clientUrl, URI url) {
         return !TlsPorts.secure(clientUrl) || !config.security().client().asksCallers()
                 || TlsPorts.secure(url) && config.security().console().asksCallers();
-    }
-
-    private static <P> Plugin<P> first(List<Plugin<P>> plugins, String kind) {
-        return plugins.stream().findFirst().orElseThrow(() -> RefusedStart.because(
-                "no plugin serves the console",
-                "--listen-admin-urls is set and no " + kind + " plugin is present"));
     }
 }

@@ -177,7 +177,8 @@ public final class PluginCatalog implements AutoCloseable {
     public ClientProvider client() {
         return clients().stream().findFirst().orElseThrow(() -> RefusedStart
                 .because("no plugin connects to a cluster", "no client plugin is present")
-                .advise("kvd plugins tells which plugins are left out, and why"))
+                .advise("kvd plugins tells which plugins are left out, and why. A program that"
+                        + " embeds kvd needs the dependency kv.plugin.protocol.grpc"))
                 .provider().over(allTransports(Plugin::provider));
     }
 
