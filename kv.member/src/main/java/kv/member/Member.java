@@ -184,7 +184,8 @@ public final class Member {
     }
 
     private LiveKeyComparison newKeyComparison() {
-        LiveKeyComparison comparison = quarantine.newKeyComparison(state.clusterId(), world.network());
+        LiveKeyComparison comparison =
+                quarantine.newKeyComparison(state.clusterId(), world.network());
         world.metrics().gauge("kvd_peers_with_different_keys", "The number of members whose"
                 + " revision or live keys differ from this member's after the same log entry.",
                 Map.of(), () -> comparison.differences().size());

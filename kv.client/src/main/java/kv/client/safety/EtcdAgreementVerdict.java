@@ -28,7 +28,8 @@ final class EtcdAgreementVerdict {
         }
         return new Verdict(Level.CONCERN, "The data of " + member + " differs from that of most"
                 + " voters, so it serves no data. " + evidence.strip(), "Keep a copy of its data"
-                + " directory, and replace it. See If the replica differs in docs/trial.md.", List.of());
+                + " directory, and replace it. See If the replica differs in docs/trial.md.",
+                List.of());
     }
 
     private static Instant time(long unixMs) {

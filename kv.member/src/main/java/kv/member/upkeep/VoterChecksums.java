@@ -70,7 +70,8 @@ record VoterChecksums(String judgedMember, List<MemberChecksums> all) {
     /// which data becomes that of the majority. A voter that is already contradicted does not
     /// count.
     OptionalLong disputedRevision(String receiver) {
-        Set<String> voters = voters(held -> !held.contradicted() && !held.member().equals(receiver));
+        Set<String> voters =
+                voters(held -> !held.contradicted() && !held.member().equals(receiver));
         for (var subject : DigestMonitor.holdersByValue(all).entrySet()) {
             Collection<List<String>> groups = subject.getValue().values();
             long compared = groups.stream().mapToLong(same -> count(same, voters)).sum();

@@ -12,7 +12,8 @@ import kv.api.service.Reply;
 
 /// One `Lock` or `Campaign` call. It puts the client's key into the queue, or adopts the key that
 /// an earlier call with the same lease has left there. It responds when the key is first, and
-/// removes the key if the call is cancelled or fails before that. Confined to the call's event loop.
+/// removes the key if the call is cancelled or fails before that. Confined to the call's event
+/// loop.
 ///
 /// The client may meanwhile have called again, at any member. "Locks and elections" in
 /// `docs/internals/consensus.md` shows why the removal never takes a key that such a call was
