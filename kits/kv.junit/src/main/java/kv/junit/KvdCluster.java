@@ -86,6 +86,19 @@ public final class KvdCluster implements AutoCloseable,
         return running().leader();
     }
 
+    /// Creates addresses for one client, which the test can then cut off or stall. The link is
+    /// closed with the cluster.
+    public ClientLink newLink() {
+        return running().newLink();
+    }
+
+    /// Ends a lease now and deletes its keys, as its expiry would.
+    ///
+    /// @throws IllegalArgumentException if the lease does not exist
+    public void endLease(long leaseId) {
+        running().endLease(leaseId);
+    }
+
     /// The PEM file with the self-signed certificate of the members, which clients must trust. Its
     /// key is `key.pem` beside it.
     ///

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ final class RunningCluster {
     private final ServerLauncher servers;
     private final Path directory;
     private final List<KvdMember> members;
+    private final List<ClientLink> links = new CopyOnWriteArrayList<>();
 
     private RunningCluster(KvdClusterSettings settings) throws IOException {
         this.settings = settings;
@@ -112,6 +114,19 @@ final class RunningCluster {
         return members;
     }
 
+    ClientLink newLink() {
+        ClientLink link = ClientLink.to(members.stream().map(KvdMember::clientUrl).toList());
+        links.add(link);
+        return link;
+    }
+
+    void endLease(long leaseId) {
+        if (!leader().connectedServer().orElseThrow().revoke(leaseId, settings.rootPassword())) {
+            throw new IllegalArgumentException(
+                    "the lease " + Long.toHexString(leaseId) + " does not exist");
+        }
+    }
+
     Path certificate() {
         if (!settings.tls()) {
             throw new IllegalStateException("the cluster has no TLS: call tls() on its builder");
@@ -182,6 +197,7 @@ final class RunningCluster {
     /// Stops the members and deletes their files. The leader stops last, so that it does not
     /// transfer its leadership.
     void close() {
+        links.forEach(ClientLink::close);
         members.stream().filter(member -> !isConnectedLeader(member)).toList()
                 .forEach(KvdMember::stop);
         members.forEach(KvdMember::stop);

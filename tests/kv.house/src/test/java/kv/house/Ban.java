@@ -72,7 +72,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.util.concurrent.Executors", "newCachedThreadPool", "creates unlimited"
                     + " threads: use a fixed number, virtual threads for sockets, or FileThreads"),
             ban("java.net.URI", "getHost", URLS, "kv.simulation.*", "kv.bench.*", "kv.harness.*"),
-            ban("java.net.URI", "getPort", URLS, "kv.bench.*", "kv.harness.*"),
+            ban("java.net.URI", "getPort", URLS, "kv.bench.*", "kv.harness.*", "kv.junit.Relay"),
             ban("java.net.URI", "get*Authority", URLS, "kv.bench.*", "kv.harness.*"),
             ban("java.net.URI", "get*UserInfo", URLS),
             ban("java.net.InetAddress", "get*ByName", NAMES, "kv.net.dns.SystemResolver",

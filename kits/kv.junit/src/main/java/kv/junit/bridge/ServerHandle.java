@@ -2,6 +2,7 @@ package kv.junit.bridge;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// A running kvd server, as the JUnit extension sees it from outside kvd's class loader. Any
@@ -26,6 +27,11 @@ public interface ServerHandle {
 
     /// Waits until this member has applied the log entry that enables authentication.
     void awaitAuthentication();
+
+    /// Revokes a lease, and returns false if it does not exist.
+    ///
+    /// @param rootPassword empty if authentication is off
+    boolean revoke(long leaseId, Optional<String> rootPassword);
 
     /// Stops the server gracefully.
     void stop();

@@ -5,6 +5,8 @@ import com.google.protobuf.MessageLite;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import kv.api.KvException;
 import kv.api.StatusCode;
@@ -14,12 +16,15 @@ import kv.api.pb.etcdserverpb.AuthRoleAddRequest;
 import kv.api.pb.etcdserverpb.AuthRoleGrantPermissionRequest;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.AuthUserGrantRoleRequest;
+import kv.api.pb.etcdserverpb.AuthenticateRequest;
+import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.service.AuthService;
 import kv.api.service.AwaitedReply;
 import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
+import kv.api.service.LeaseService;
 import kv.api.service.Reply;
 import kv.junit.bridge.ServerHandle;
 import kv.server.Kvd;
@@ -77,6 +82,28 @@ record KvdServerHandle(Kvd kvd) implements ServerHandle {
         }
     }
 
+    @Override
+    public boolean revoke(long leaseId, Optional<String> rootPassword) {
+        try {
+            call(kvd.services().find(LeaseService.class).orElseThrow()::leaseRevoke,
+                    LeaseRevokeRequest.newBuilder().setID(leaseId).build(),
+                    rootPassword.map(this::logIn).orElse(Map.of()));
+            return true;
+        } catch (KvException e) {
+            if (e.status() != StatusCode.NOT_FOUND) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private Map<String, String> logIn(String rootPassword) {
+        return Map.of("token", call(
+                kvd.services().find(AuthService.class).orElseThrow()::authenticate,
+                AuthenticateRequest.newBuilder().setName(ROOT).setPassword(rootPassword).build())
+                .getToken());
+    }
+
     private static void addUserAndRole(AuthService auth, String name, String password) {
         call(auth::userAdd,
                 AuthUserAddRequest.newBuilder().setName(name).setPassword(password).build());
@@ -96,10 +123,15 @@ record KvdServerHandle(Kvd kvd) implements ServerHandle {
         return all.setKey(key).setRangeEnd(ByteString.copyFrom(end)).build();
     }
 
-    private static <Q, R extends MessageLite> void call(UnaryMethod<Q, R> method, Q request) {
+    private static <Q, R extends MessageLite> R call(UnaryMethod<Q, R> method, Q request) {
+        return call(method, request, Map.of());
+    }
+
+    private static <Q, R extends MessageLite> R call(UnaryMethod<Q, R> method, Q request,
+            Map<String, String> metadata) {
         var reply = new AwaitedReply<R>();
-        method.call(ClientCall.within(CALL_TIMEOUT), request, reply);
-        reply.await();
+        method.call(ClientCall.within(CALL_TIMEOUT).with(metadata), request, reply);
+        return reply.await();
     }
 
     @Override
