@@ -49,6 +49,7 @@
     <module>kits/embedded</module>
     <module>kits/kv.bundle</module>
     <module>kits/kv.junit</module>
+    <module>kits/kv.recipes</module>
     <module>kv.daemon</module>
     <module>kv.client</module>
     <module>kv.shell</module>
@@ -242,7 +243,7 @@
           <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion>
         </exclusions>
       </dependency>
-      <!-- A Java client for etcd, used in a test. -->
+      <!-- The client of kv.recipes. 0.8.8 needs vertx-grpc 4.5.32, which does not resolve. -->
       <dependency>
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-core</artifactId>
@@ -294,6 +295,7 @@
       <dependency><groupId>kvd</groupId><artifactId>kv.admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.bundle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.junit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>kvd</groupId><artifactId>kv.recipes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.tck</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.plugin.protocol.grpc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>kvd</groupId><artifactId>kv.plugin.protocol.http2</artifactId><version>${project.version}</version></dependency>

@@ -58,6 +58,11 @@
     </dependency>
     <dependency>
       <groupId>kvd</groupId>
+      <artifactId>kv.recipes</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
       <artifactId>kv.harness</artifactId>
       <scope>test</scope>
     </dependency>

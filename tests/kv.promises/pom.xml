@@ -66,6 +66,11 @@
       <artifactId>kv.junit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.recipes</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The library of the recorded plugin journal, in the version that it was built with. -->
     <dependency>
       <groupId>org.pcollections</groupId>

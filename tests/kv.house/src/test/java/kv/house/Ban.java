@@ -47,7 +47,7 @@ record Ban(String owner, String member, String reason, List<String> allowed) {
             ban("java.lang.System", "nanoTime", "use an injected Clock, so that tests control time",
                     "*Clock", "*Clock$*", "kv.api.service.ClientCall", "kv.bench.*",
                     "kv.tck.DefragmentPauseCheck", "kv.shell.*", "kv.harness.Await",
-                    "kv.testing.Polling",
+                    "kv.testing.Polling", "kv.recipes.Deadline",
                     // It passes the clock to ConcurrentGets, whose results do not depend on time.
                     "kv.plugin.storage.rocksdb.RocksEngine",
                     "kv.plugin.protocol.*", "kv.transport.*", "kv.admin.*", "kv.client.*"),

@@ -14,7 +14,8 @@ class LibraryReleaseTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "kits/kv.junit", "kits/kv.tck", "kv.admin", "kv.client", "plugins/protocol-grpc"})
+        "kits/kv.junit", "kits/kv.recipes", "kits/kv.tck", "kv.admin", "kv.client",
+        "plugins/protocol-grpc"})
     void isCompiledForJava21(String folder) {
         assertEquals(Set.of(ClassFile.JAVA_21_VERSION),
                 new ModuleFolder(Repository.root().resolve(folder)).classes().stream()

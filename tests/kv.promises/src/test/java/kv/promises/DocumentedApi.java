@@ -29,13 +29,13 @@ final class DocumentedApi {
     /// The jars of the artifacts that those pages name, and of the Raft core, which is not among
     /// them and so must export nothing.
     static final List<Path> JARS = Stream.of(
-            "kv.api", "kv.bundle", "kv.junit", "kv.raft", "kv.server", "kv.tck", "kv.transport")
-            .map(Released::onClassPath).toList();
+            "kv.api", "kv.bundle", "kv.junit", "kv.raft", "kv.recipes", "kv.server", "kv.tck",
+            "kv.transport").map(Released::onClassPath).toList();
 
     /// The packages and types that the pages name, or that their example projects use.
     private static final Pattern DOCUMENTED = Pattern.compile(String.join("|",
             "kv\\.api\\.(spi\\.\\w+\\.|service\\.)?\\w+",
-            "kv\\.(bundle|junit|server)\\.\\w+",
+            "kv\\.(bundle|junit|recipes|server)\\.\\w+",
             "kv\\.tck\\.(\\w+\\.)?\\w+Contract",
             "kv\\.transport\\.netty\\.(NettyProtocol|NettyTransport|ReadGate)"));
 

@@ -51,6 +51,7 @@ class ReleasedApiIT {
     void exactlyThePackagesOfDocumentedTypesAreExported() throws Exception {
         Set<String> needed = new TreeSet<>(Set.of(BUNDLE_LOADER));
         DocumentedApi.types().forEach(type -> needed.add(type.getPackageName()));
+        needed.remove("kv.recipes"); // it has no module descriptor, and only this package
         assertEquals(needed, DocumentedApi.exportedPackages(),
                 "a package that only kvd uses needs a qualified export");
     }

@@ -31,6 +31,9 @@ class MavenZipIT {
     private static final List<String> APIS = List.of(
             "kv.api", "kv.bundle", "kv.junit", "kv.server", "kv.tck", "kv.transport");
 
+    /// An API without a module descriptor, because jetcd has none.
+    private static final String RECIPES = "kv.recipes";
+
     @TempDir
     private static Path folder;
 
@@ -42,7 +45,7 @@ class MavenZipIT {
     @Test
     void hasTheLibraryAndNothingElse() throws IOException {
         Set<String> expected = modules();
-        expected.addAll(List.of("kvd", "kvd-embedded"));
+        expected.addAll(List.of("kvd", "kvd-embedded", RECIPES));
         assertEquals(expected, Set.of(folder.resolve("kvd-maven/kvd").toFile().list()));
         for (String artifact : expected) {
             checkedFile(artifact, ".pom");
@@ -61,6 +64,8 @@ class MavenZipIT {
             Set<String> pages = fileNames(checkedFile(name, "-javadoc.jar"));
             assertTrue(pages.contains("package-summary.html"), name);
         }
+        assertTrue(fileNames(checkedFile(RECIPES, "-sources.jar")).contains("Lock.java"));
+        assertTrue(fileNames(checkedFile(RECIPES, "-javadoc.jar")).contains("Lock.html"));
     }
 
     @Test
