@@ -32,6 +32,10 @@
       <artifactId>kv.store</artifactId>
     </dependency>
     <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.recipes</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>

@@ -9,6 +9,7 @@ import kv.bench.distance.DistanceCommand;
 import kv.bench.flood.FloodCommand;
 import kv.bench.large.LargeCommand;
 import kv.bench.load.LoadCommand;
+import kv.bench.locks.HandoversCommand;
 import kv.bench.locks.LocksCommand;
 import kv.bench.micro.IndexCommand;
 import kv.bench.overload.OverloadCommand;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Command;
             ProductionCommand.class, ReportCommand.class, ColdCommand.class, RestartCommand.class,
             LoadCommand.class, WatchCommand.class, LargeCommand.class,
             SecureCommand.class, FloodCommand.class, OverloadCommand.class, BackupCommand.class,
-            DistanceCommand.class,
+            DistanceCommand.class, HandoversCommand.class,
             YearCommand.class, CoresCommand.class, LocksCommand.class, IndexCommand.class})
 public final class Main {
 
