@@ -89,6 +89,17 @@
       <artifactId>playwright</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The recipes under faults. -->
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.recipes</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.junit</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- A Java client for etcd. -->
     <dependency>
       <groupId>io.etcd</groupId>
