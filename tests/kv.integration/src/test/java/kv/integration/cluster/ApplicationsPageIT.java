@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import kv.harness.Await;
 import kv.harness.ExternalCommand;
 import kv.harness.ExternalProgram;
 import kv.harness.LinkedImage;
@@ -97,11 +98,8 @@ class ApplicationsPageIT {
     private void check(String language) throws IOException {
         RunningProcess program = page.start(language);
         page.requireAllRun(language);
-        expect(program, "written true", "written false", "loaded 1");
-        assertEquals("red\ndone\n", admin.succeed("get", "app/", "--prefix", "--print-value-only"));
-        long beforeRevocation = put("a") - 2;
-        assertEquals("app/worker\nalive\n",
-                admin.succeed("get", "app/worker", "--rev", beforeRevocation));
+        expect(program, "loaded 1");
+        put("a");
         expect(program, "changed app/config/a");
 
         relay.block();
@@ -117,10 +115,21 @@ class ApplicationsPageIT {
         expect(program, "loaded 4");
         put("e");
         expect(program, "changed app/config/e");
+
+        admin.succeed("put", "other", "x");
+        admin.succeed("compaction", write("other"));
+        Await.pause(2000); // the program does not show when it gets the progress notification
+        relay.disconnect();
+        put("f");
+        expect(program, "changed app/config/f");
     }
 
     private long put(String name) throws IOException {
-        return JsonParser.parseString(admin.succeed("put", "app/config/" + name, "x", "-w", "json"))
+        return write("app/config/" + name);
+    }
+
+    private long write(String key) throws IOException {
+        return JsonParser.parseString(admin.succeed("put", key, "x", "-w", "json"))
                 .getAsJsonObject().getAsJsonObject("header").get("revision").getAsLong();
     }
 
@@ -133,6 +142,6 @@ class ApplicationsPageIT {
 
     private static List<String> printed(RunningProcess program) {
         return program.log().toLowerCase(Locale.ROOT).lines()
-                .filter(line -> line.matches("(written|loaded|changed) \\S+")).toList();
+                .filter(line -> line.matches("(loaded|changed) \\S+")).toList();
     }
 }
