@@ -80,7 +80,7 @@ snapshot:
   file: ""
   # All voters mount this claim, read-only, until "file" is cleared.
   claimName: ""
-  # Flags of "kvd snapshot restore", such as "--bump-revision 1000000000 --mark-compacted".
+  # Flags of "kvd snapshot restore", such as "--bump-revision 0", which keeps the key history.
   flags: ""
 
 # An existing service account, such as one with a role for the bucket. Empty: the default one.

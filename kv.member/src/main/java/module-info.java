@@ -35,6 +35,7 @@ module kv.member {
     exports kv.member.loop to kv.server, kv.daemon;
     exports kv.member.offline to kv.daemon;
     exports kv.member.offline.takeover to kv.server, kv.daemon;
+    exports kv.member.restore to kv.daemon;
     exports kv.member.service.auth.token to kv.server;
     exports kv.member.service.lease.expiry to kv.server;
     exports kv.member.storage to kv.server, kv.daemon;

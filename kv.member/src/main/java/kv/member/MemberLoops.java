@@ -34,6 +34,7 @@ import kv.member.loop.Clock;
 import kv.member.loop.Loop;
 import kv.member.loop.Wakeup;
 import kv.member.loop.YieldingLoop;
+import kv.member.restore.PendingBump;
 import kv.member.storage.snapshot.RetiredEngines;
 import kv.member.storage.snapshot.SnapshotInstall;
 import kv.member.storage.snapshot.SnapshotSender;
@@ -133,8 +134,8 @@ public final class MemberLoops {
         outputs.install = install;
         outputs.wal = wal;
         outputs.apply = apply;
-        peers = new Peers(recoveredLog.memberId(), raft::tell, state.cluster()::membership,
-                strangers(state, config, world), world.metrics());
+        peers = new Peers(recoveredLog.memberId(), event -> receive(event, state.pendingBump()),
+                state.cluster()::membership, strangers(state, config, world), world.metrics());
         outputs.peers = peers;
         outputs.consensus = raft.state();
         List<String> urls = config.cluster().advertisePeer().stream().map(URI::toString).toList();
@@ -149,6 +150,15 @@ public final class MemberLoops {
                 && raft.state().contact().hasLapsed(world.clock().nowNs(), 2 * electionNs);
     }
 
+    private void receive(RaftEvent event, PendingBump bump) {
+        if (event instanceof RaftEvent.Received(Message message, Runnable taken)
+                && !bump.admits(message)) {
+            taken.run();
+        } else {
+            raft.tell(event);
+        }
+    }
+
     private static StrangerFilter strangers(
             MemberState state, ServerConfig config, MemberEnvironment world) {
         return new StrangerFilter(state.recoveredLog(),
@@ -159,6 +169,7 @@ public final class MemberLoops {
     private static LogTail tail(MemberState state, MemberEnvironment world) {
         LogTail tail = state.recoveredLog().tail(world.limits().tailBytes());
         tail.withhold(state.cluster().standingRules()::setAtIndex);
+        tail.beginTermsWith(state.pendingBump()::commandAfter);
         tail.limitBacklog(world.limits().backlogBytes());
         world.memory().addUsageMeter(MemoryShare.LOG, tail::heldBytes);
         return tail;
@@ -188,7 +199,11 @@ public final class MemberLoops {
         return new Peers.Snapshots() {
             @Override
             public void send(Message.InstallSnapshot wish) {
-                sender.send(wish);
+                if (state.pendingBump().withholdsSnapshot(wish.to())) {
+                    raft.tell(new RaftEvent.SnapshotSent(wish.to(), false));
+                } else {
+                    sender.send(wish);
+                }
             }
 
             @Override

@@ -17,6 +17,7 @@ import kv.member.consensus.command.ProposalRegistry;
 import kv.member.consensus.command.RequestMeters;
 import kv.member.consensus.command.SlowRequests;
 import kv.member.consensus.command.WriteAdmission;
+import kv.member.restore.PendingBump;
 import kv.member.service.Headers;
 import kv.member.service.auth.AuthBaseline;
 import kv.member.service.auth.token.TokenOptions;
@@ -42,10 +43,11 @@ import kv.store.wal.WalDirectory;
 /// @param proposalRegistry the proposals in flight
 /// @param meters measures requests
 /// @param authBaseline present if root is yet to be added to restored data
+/// @param pendingBump raises the revision of restored data
 public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore store,
         Cluster cluster, Alarms alarms, Tokens tokens, Headers headers,
         ProposalRegistry proposalRegistry, RequestMeters meters,
-        Optional<AuthBaseline> authBaseline) {
+        Optional<AuthBaseline> authBaseline, PendingBump pendingBump) {
 
     /// Opens the state from the write-ahead log and the storage engine. Neither is changed, unless
     /// the member is new or is forced to be a cluster of its own.
@@ -66,8 +68,10 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
             Headers headers = new Headers(found.clusterId(), found.memberId(), raft);
             MvccStore store = MvccStore.open(engines.current(),
                     indexFile.read(found, world.memory().plan()), options(config, world), headers);
-            Optional<AuthBaseline> baseline = AuthBaseline.ofRestored(
-                    world.files(), config, found.looksRestored(), store.view());
+            Optional<AuthBaseline> baseline = AuthBaseline.ofRestored(world.files(), config,
+                    found.looksRestored(), found.awaitsBump(), store.view());
+            var bump = new PendingBump(
+                    found.applied(), found.confState(), store, world.clock()::unixMs);
             if (forced) { // forcing writes to the log, so refuse invalid token options first
                 TokenOptions.open(config.auth(), world.clock(), new SecureRandom(), 0)
                         .stopReloading();
@@ -76,14 +80,14 @@ public record MemberState(RecoveredLog recoveredLog, Engines engines, MvccStore 
                 founding.withdraw();
             }
             founding.requireNoOtherLeader();
-            RecoveredLog log = forced ? found.forced(bootstrap) : found;
+            RecoveredLog log = forced ? found.forced(bootstrap, bump::commandAfter) : found;
             return new MemberState(log, engines, store,
                     new Cluster(store.view().tables(),
                             new LearnerLimit(config.limits().maxLearners())),
                     new Alarms(store.view().tables()),
                     TokenOptions.open(config.auth(), world.clock(), new SecureRandom(),
                             log.wal().lastIndex()),
-                    headers, newRegistry(world), newMeters(config, world), baseline);
+                    headers, newRegistry(world), newMeters(config, world), baseline, bump);
         } catch (RuntimeException | Error refused) {
             found.wal().close();
             throw refused;

@@ -109,6 +109,7 @@ public final class ThreadedMember implements RunningMember {
         MemberMetrics.bind(world.metrics(), failure);
         member.whenMembersChange(this::separateThreads);
         member.duplicateCluster().thenAccept(failure::complete);
+        state.pendingBump().failure().thenAccept(failure::complete);
         loops.install().learnerFailure().thenAccept(failure::complete);
         loops.peers().expulsion().thenRunAsync(
                 () -> failure.complete(new RemovedMember()),

@@ -26,6 +26,7 @@
 /// | `backup`, `backup.archive` | the writer of the continuous backup, and its format |
 /// | `backup.role` | which member writes the backup |
 /// | `offline`, `offline.takeover` | the directory of a stopped member, of kvd or of etcd |
+/// | `restore` | the revision with which restored data continues |
 /// | `upkeep`, `upkeep.timeline` | compactions, checks for damage, the times of revisions |
 /// | `upkeep.agreement` | the comparison of a replica with etcd |
 /// | `upkeep.space` | compactions that follow the quota and the memory |

@@ -342,6 +342,16 @@ class RaftPaperTest {
                     () -> member.node().step(append(2, new EntryId(2, 1), 0)));
         }
 
+        /// Members that were restored in different ways begin at one index with different terms.
+        @Test
+        void aLogThatBeginsInAnotherWayRejectsTheEntries() {
+            member.step(append(1, EntryId.ZERO, 3, entry(1, 1), entry(1, 2), entry(1, 3)));
+            member.take();
+            member.step(append(3, new EntryId(2, 3), 3, entry(3, 4)));
+            assertEquals(List.of(true), member.take().stream()
+                    .map(sent -> ((AppendResponse) sent).rejected()).toList());
+        }
+
         @Test
         void twoLeadersInOneTermAreABrokenInvariant() {
             member.elect();

@@ -31,7 +31,8 @@ record DataVerifier(YearCluster cluster, Map<String, ByteString> expectedValues,
         Path directory = Files.createDirectory(cluster.directory().resolve("restored"));
         try (ServerProcess restored = new ServerProcess(cluster.kvd(), directory, "restored")) {
             restored.secure(cluster.certificates());
-            restored.restore(cluster.kvd(), "backup", "restore", cluster.backup().url());
+            restored.restore(cluster.kvd(), "backup", "restore", cluster.backup().url(),
+                    "--bump-revision=0");
             restored.start();
             compareKeys(restored);
         }

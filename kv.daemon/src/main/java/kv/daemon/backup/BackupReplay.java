@@ -24,6 +24,7 @@ import kv.member.backup.archive.EntryChainReader;
 import kv.member.backup.archive.LogPiece;
 import kv.member.backup.archive.RestoreMark;
 import kv.member.cluster.version.ApplyRules;
+import kv.member.offline.AccessReplay;
 import kv.member.offline.EngineReplay;
 import kv.net.FileThreads;
 import kv.raft.model.InvariantError;
@@ -49,7 +50,13 @@ final class BackupReplay {
     private ApplySettings settings;
     private long unreportedBytes;
     private boolean checksRevisions = true;
+    private AccessCheck accessCheck = _ -> { };
     private Reached reached;
+
+    /// Looks at the restored users and roles, and may refuse them.
+    interface AccessCheck {
+        void check(AccessReplay restored) throws IOException;
+    }
 
     /// The log index and the revision of the restored state.
     ///
@@ -74,6 +81,10 @@ final class BackupReplay {
         checksRevisions = false;
     }
 
+    void checkAccessBy(AccessCheck check) {
+        accessCheck = check;
+    }
+
     /// Restores the state into an empty storage engine, and syncs the engine.
     ///
     /// @param bumpOf returns the bump for the restored revision, as in [Restore.Plan]
@@ -85,6 +96,7 @@ final class BackupReplay {
         loader.finish(new EngineLoader.Contents(Set.of(), List.of(), snapshot.lastIndex()));
         Contents.check(engine);
         reached = EngineReplay.runOnLargeStack(() -> applyEntries(snapshot, engine));
+        accessCheck.check(AccessReplay.of(engine, reached.index()));
         long revisionBump = bumpOf.applyAsLong(reached.revision());
         EngineLoader.amend(engine, new EngineLoader.Contents(Set.of(), revisionBump == 0 ? List.of()
                 : RestoredRows.bumpedTo(engine, Math.addExact(reached.revision(), revisionBump)),
@@ -92,16 +104,23 @@ final class BackupReplay {
     }
 
     /// Reads every piece that [#restoreInto] needs, and fails in the same way if a piece is missing
-    /// or damaged. Applies no entry.
+    /// or damaged. Applies only the entries that change users or roles.
     void checkPieces() throws IOException {
         IntactSnapshot intact = findNewestSnapshot("read");
-        readRows(intact, (_, _, _) -> { });
+        var users = new AccessReplay(intact.piece().lastIndex());
+        readRows(intact, users::addRow);
         EntryChainReader chain = entriesAfter(intact.piece());
         var progress = new ProgressLines(err, "checked");
         while (chain.reachedMoment().index() < point.index()
                 && chain.reachedMoment().revision() < point.revision()) {
-            nextPiece(chain).entries().forEach(entry -> progress.add(entry.sizeBytes()));
+            LogPiece piece = nextPiece(chain);
+            piece.entries().forEach(entry -> progress.add(entry.sizeBytes()));
+            // Without the keys, only the moments tell where a revision is reached.
+            long last = piece.moments().stream().filter(one -> one.revision() >= point.revision())
+                    .mapToLong(BackupMoment::index).reduce(point.index(), Math::min);
+            users.apply(piece.entries().stream().takeWhile(one -> one.index() <= last).toList());
         }
+        accessCheck.check(users);
     }
 
     /// The state that [#restoreInto] has reached.

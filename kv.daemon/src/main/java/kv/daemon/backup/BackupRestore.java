@@ -4,22 +4,27 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.LongUnaryOperator;
 import kv.api.spi.backup.BackupTarget;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.StorageProvider;
 import kv.client.file.PrivateFile;
 import kv.daemon.backup.restore.InvalidRowPolicy;
+import kv.daemon.backup.restore.LaterAccess;
+import kv.daemon.backup.restore.RestoreNotices;
 import kv.daemon.backup.restore.RestoreSpace;
 import kv.daemon.backup.restore.RestoredCluster;
-import kv.daemon.backup.restore.RevisionBump;
 import kv.member.backup.archive.BackupArchive;
 import kv.member.backup.archive.BackupHistory;
 import kv.member.backup.archive.BackupMoment;
 import kv.member.backup.archive.HistoryAncestry;
+import kv.member.backup.archive.HistoryLineage;
+import kv.member.loop.Clock;
+import kv.member.restore.RevisionBump;
 import kv.store.file.BrokenStore;
 import kv.store.file.DiskFiles;
 import picocli.CommandLine.Command;
@@ -33,12 +38,13 @@ final class BackupRestore implements Callable<Integer> {
 
     /// The largest `--bump-revision`. It leaves half of the number range for later revisions.
     private static final long MAX_REVISION_BUMP = Long.MAX_VALUE / 2;
-    private static final long DEFAULT_BUMP = 1_000_000_000;
+    /// Exceeds the revisions that clients may have seen after the end of the backup.
+    private static final long BUMP_UNIT = 1_000_000_000;
+    private static final String ALLOW_OLD_ACCESS = "--allow-old-access";
 
     private final Providers providers;
     private final PrintStream out;
     private final PrintStream err;
-    private final long clockRevision = RevisionBump.clockRevision(Instant.now());
 
     @Mixin
     private final TargetOptions.OptionalUrl source = new TargetOptions.OptionalUrl();
@@ -53,10 +59,7 @@ final class BackupRestore implements Callable<Integer> {
             description = "write a snapshot file instead of a data directory")
     private Optional<Path> file = Optional.empty();
 
-    @Option(names = "--bump-revision", paramLabel = "N",
-            description = "add this number to the revision; 0 keeps the revision and the history"
-                    + " (default: " + DEFAULT_BUMP + "; for a snapshot file, more if the clock's"
-                    + " revision is higher)")
+    @Option(names = "--bump-revision", paramLabel = "N", description = RestoreNotices.BUMP_HELP)
     private Optional<Long> givenBump = Optional.empty();
 
     @Option(names = "--mark-compacted", description = "mark revisions up to the new one as"
@@ -66,9 +69,22 @@ final class BackupRestore implements Callable<Integer> {
     @Mixin
     private final Tolerance tolerance = new Tolerance();
 
-    @Option(names = "--once", description = "for a command that runs before each start: do nothing"
-            + " if the member is restored, or if the new cluster has written to the backup")
-    private boolean once;
+    @Mixin
+    private final Use use = new Use();
+
+    /// The flags for a command that runs more than once.
+    private static final class Use {
+
+        @Option(names = "--once", description = "for a command that runs before each start: do"
+                + " nothing if the member is restored, or if the new cluster has written to the"
+                + " backup")
+        private boolean once;
+
+        @Option(names = "--each-member", description = "for a command that runs on each member"
+                + " with the same moment or without one: members that restore different data get"
+                + " different cluster ids")
+        private boolean eachMember;
+    }
 
     /// The flags that accept data which a restore otherwise refuses.
     private static final class Tolerance {
@@ -83,6 +99,17 @@ final class BackupRestore implements Callable<Integer> {
         @Option(names = RestorePoint.ALLOW_WITHDRAWN, description = "also use snapshots that were"
                 + " withdrawn because a majority contradicted their writer")
         private boolean allowWithdrawn;
+
+        @Option(names = ALLOW_OLD_ACCESS, description = "go on although users, passwords or"
+                + " permissions that were withdrawn after the restored moment are valid again")
+        private boolean allowOldAccess;
+
+        /// The flags that the other members need too.
+        String flags() {
+            return (allowWithdrawn ? " " + RestorePoint.ALLOW_WITHDRAWN : "")
+                    + (repairInvalidRows ? " " + InvalidRowPolicy.FLAG : "")
+                    + (allowOldAccess ? " " + ALLOW_OLD_ACCESS : "");
+        }
     }
 
     BackupRestore(Providers providers, PrintStream out, PrintStream err) {
@@ -94,49 +121,126 @@ final class BackupRestore implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         checkFlags();
-        boolean dryRun = member.isDryRun(once);
+        boolean dryRun = member.isDryRun(use.once);
         member.configFile().apply(file.isEmpty()).ifPresent(source::fillFrom);
         RestoreGoal goal = moment.goal();
         StorageProvider provider = member.provider(source.settings(), providers);
         Restore.requireDurable(provider);
         // Before the target is opened, so that an outage there blocks no member that has data.
-        if (once && member.isRestored(newCluster(), out)) {
+        if (use.once && member.isRestored(newCluster(), out)) {
             return 0;
         }
         try (BackupTarget target = source.open(providers, err)) {
             BackupArchive archive = new BackupArchive(target);
-            List<BackupHistory> all = archive.histories();
-            if (once && hasNewClusterWritten(new HistoryAncestry(archive, all))) {
+            var backup = new HistoryAncestry(archive, archive.histories());
+            if (use.once && hasNewClusterWritten(backup)) {
                 return 0;
             }
-            RestorePoint found = goal.find(archive, source.select(all), err);
-            RestorePoint point =
-                    tolerance.allowWithdrawn ? found : found.withoutWithdrawn(archive, err);
-            if (once) {
-                requireFixedMoment(goal, point.history());
+            Optional<RestorePoint> ofOthers = pointOfStartedMembers(backup);
+            RestorePoint found = ofOthers.isPresent() ? ofOthers.get()
+                    : goal.find(archive, source.select(backup.histories()), err);
+            if (use.once && !moment.isGiven()) {
+                throw movingMomentFailure(found);
             }
-            long used = all.stream().mapToLong(one -> RestoreGoal.lastMoment(one).revision())
-                    .max().orElse(0);
-            if (givenBump.isEmpty() && !(file.isPresent() && clockRevision > used)) {
-                requireDefaultBumpSuffices(point, used);
-            }
-            var replay = new BackupReplay(archive, point, tolerance.repairInvalidRows
-                    ? InvalidRowPolicy.repair(err) : InvalidRowPolicy.REFUSE, err);
-            if (tolerance.skipRevisionCheck) {
-                replay.skipRevisionCheck();
-            }
-            RestoreSpace space = requireSpace(archive, point, provider);
-            if (dryRun) {
-                checkWithoutWriting(replay, point);
-                return 0;
-            }
-            String next = restore(replay, provider, space);
-            report(point.history(), replay.reached(), used);
-            out.println(next);
+            restore(backup, tolerance.allowWithdrawn ? found : found.withoutWithdrawn(archive, err),
+                    provider, dryRun);
         } catch (BrokenStore broken) {
             throw SnapshotFailure.because(broken.getMessage());
         }
         return 0;
+    }
+
+    private void restore(HistoryAncestry backup, RestorePoint point, StorageProvider provider,
+            boolean dryRun) throws IOException {
+        long used = backup.histories().stream()
+                .mapToLong(one -> RestoreGoal.lastMoment(one).revision()).max().orElse(0);
+        if (givenBump.isEmpty()) {
+            checkDefaultBump(point, used);
+        }
+        BackupReplay replay = newReplay(backup, point);
+        RestoreSpace space = requireSpace(backup.archive(), point, provider);
+        if (dryRun) {
+            checkWithoutWriting(replay, point);
+            return;
+        }
+        String tokenFlag = file.isPresent() ? "" : chooseToken(backup, point);
+        long nowMs = Clock.SYSTEM.unixMs();
+        // The clock cannot serve for directories, which all members must restore alike.
+        LongUnaryOperator bumpOf = revision -> givenBump.orElse(file.isEmpty()
+                ? Restore.PENDING_BUMP : RevisionBump.target(used, nowMs) - revision);
+        String next = write(space, () -> file.isPresent() ? restoreToFile(replay, provider, bumpOf)
+                : restoreToDirectory(replay, provider));
+        long bump = bumpOf.applyAsLong(replay.reached().revision());
+        warnOfLaterRevisions(point.history(), replay.reached().revision(), bump, used);
+        report(point.history(), replay.reached(), bump, tokenFlag);
+        out.println(next);
+    }
+
+    /// The former end of the backup, if other members have restored it with this command and token,
+    /// and have moved the end since.
+    private Optional<RestorePoint> pointOfStartedMembers(HistoryAncestry backup)
+            throws IOException {
+        if (!use.eachMember || moment.isGiven() || !member.cluster().hasToken()) {
+            return Optional.empty();
+        }
+        for (BackupHistory history : backup.histories()) {
+            HistoryLineage lineage = backup.lineageOf(history);
+            Optional<RestorePoint> point = backup.parent(lineage)
+                    .map(parent -> new RestorePoint(parent, lineage.parentIndex(), Long.MAX_VALUE))
+                    .filter(restored -> !restored.snapshots().isEmpty());
+            if (point.isPresent() && backup.writer(history).orElseThrow().clusterId()
+                    == member.cluster().idBoundTo(point.get().name())) {
+                return point;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private BackupReplay newReplay(HistoryAncestry backup, RestorePoint point) {
+        var replay = new BackupReplay(backup.archive(), point, tolerance.repairInvalidRows
+                ? InvalidRowPolicy.repair(err) : InvalidRowPolicy.REFUSE, err);
+        if (tolerance.skipRevisionCheck) {
+            replay.skipRevisionCheck();
+        }
+        replay.checkAccessBy(restored -> onWithdrawnAccess(
+                new LaterAccess(backup, err).withdrawnAfter(point.history(), restored)));
+        return replay;
+    }
+
+    private void onWithdrawnAccess(List<String> withdrawn) {
+        if (withdrawn.isEmpty()) {
+            return;
+        }
+        String finding = "this moment grants access that was withdrawn later:\n  "
+                + String.join("\n  ", withdrawn) + "\nNext: ";
+        if (!tolerance.allowOldAccess) {
+            throw SnapshotFailure.because(finding + "restore a later moment, or add "
+                    + ALLOW_OLD_ACCESS + ", and repeat these changes of users and roles.");
+        }
+        err.println("warning: " + finding + "repeat these changes before clients can connect.");
+    }
+
+    /// Replaces a missing token, because the default one may give the ids of the old cluster.
+    ///
+    /// @return the flag with which the other members get the same token, if they need one
+    private String chooseToken(HistoryAncestry backup, RestorePoint point) throws IOException {
+        if (use.once || member.cluster().hasToken() && !use.eachMember) {
+            return "";
+        }
+        if (member.cluster().hasToken()) {
+            member.cluster().bindToken(point.name());
+            return "";
+        }
+        if (member.clusterBootstrap(source.settings(), providers).others().isEmpty()) {
+            member.cluster().bindToken(Long.toHexString(new SecureRandom().nextLong()));
+            return "";
+        }
+        String token = member.cluster().bindToken(point.name());
+        newCluster().historyIn(backup).ifPresent(written -> err.println("warning: a cluster with"
+                + " these ids has already written history " + written.id() + ". Unless this member"
+                + " belongs to that cluster, restore all members with a new"
+                + " --initial-cluster-token."));
+        return " --initial-cluster-token " + token;
     }
 
     private RestoredCluster newCluster() {
@@ -153,59 +257,48 @@ final class BackupRestore implements Callable<Integer> {
         return history.isPresent();
     }
 
-    /// Refuses a time beyond the end of the backup. Members restore at different times, and a
-    /// former leader may extend the backup in between, so they could restore different states.
-    private static void requireFixedMoment(RestoreGoal goal, BackupHistory history) {
-        BackupMoment end = RestoreGoal.lastMoment(history);
-        if (goal.coordinate() == RestoreGoal.Coordinate.TIME && goal.value() > end.timeMs()) {
-            throw SnapshotFailure.because("--once needs a moment that cannot move, and the backup"
-                    + " ends at " + end + ". Next: restore that with "
-                    + RestorePoint.flags(history, end.index()) + ".");
-        }
+    /// Members restore at different times, and a former leader may extend the backup in between.
+    private static SnapshotFailure movingMomentFailure(RestorePoint end) {
+        return SnapshotFailure.because("--once needs a moment that cannot move, and the backup ends"
+                + " at " + RestoreGoal.lastMoment(end.history()) + ". Next: restore that with "
+                + RestorePoint.flags(end.history(), end.index()) + ".");
     }
 
-    private long revisionBump() {
-        return givenBump.orElse(DEFAULT_BUMP);
-    }
-
-    /// The bump of a restored revision. A restored etcd never writes to this backup, so only the
-    /// clock knows what its clients have seen. The clock cannot serve for directories, which all
-    /// members must restore to the same revision.
-    private long bumpOf(long revision) {
-        return givenBump.isEmpty() && file.isPresent()
-                ? Math.max(DEFAULT_BUMP, clockRevision - revision) : revisionBump();
-    }
-
-    /// Fails unless half of the default revision bump remains for revisions that clients have seen
-    /// but the backup is missing. The bump is not raised automatically, because members that
-    /// restore later would choose another value.
+    /// The first leader knows only the restored revision and its clock. So fails if another history
+    /// is ahead of both. The bump is not raised automatically, because members that restore later
+    /// would choose another value.
     ///
     /// @param used the highest revision of all histories
-    private static void requireDefaultBumpSuffices(RestorePoint point, long used) {
+    private void checkDefaultBump(RestorePoint point, long used) {
+        Optional<String> aheadOfClock = RestoreNotices.clockWarning(used);
         long behind = used - point.snapshots().getFirst().revision();
-        if (behind > DEFAULT_BUMP / 2) {
-            throw SnapshotFailure.because("the backup has revisions up to " + used + ", so the"
-                    + " default bump is too small. Next: if another member is restored already,"
-                    + " restore the same moment, with the --bump-revision that its restore has"
-                    + " printed; otherwise give --bump-revision "
-                    + Math.ceilDiv(behind + DEFAULT_BUMP / 2, DEFAULT_BUMP) * DEFAULT_BUMP + ".");
+        if (aheadOfClock.isPresent() && file.isEmpty() && behind > BUMP_UNIT / 2) {
+            throw SnapshotFailure.because("the backup has revisions up to " + used + ", ahead of"
+                    + " this machine's clock, so the default bump is too small. Next: correct the"
+                    + " clock, or give all members --bump-revision "
+                    + Math.ceilDiv(behind + BUMP_UNIT / 2, BUMP_UNIT) * BUMP_UNIT + ".");
         }
+        aheadOfClock.ifPresent(warning -> err.println("warning: " + warning));
     }
 
     private void checkFlags() {
-        if (revisionBump() < 0 || revisionBump() > MAX_REVISION_BUMP) {
+        if (givenBump.filter(bump -> bump < 0 || bump > MAX_REVISION_BUMP).isPresent()) {
             throw SnapshotFailure.arguments(
                     "--bump-revision must be from 0 to " + MAX_REVISION_BUMP);
         }
-        if (markCompacted.filter(mark -> mark != revisionBump() > 0).isPresent()) {
+        if (markCompacted.filter(mark -> mark == givenBump.equals(Optional.of(0L))).isPresent()) {
             throw SnapshotFailure.arguments(
                     "revisions are marked as compacted exactly if --bump-revision is not 0");
         }
         if (file.isPresent() && member.namesDirectory()) {
             throw SnapshotFailure.arguments("give either --snapshot-file or directories");
         }
-        if (file.isPresent() && once) {
+        if (file.isPresent() && use.once) {
             throw SnapshotFailure.arguments("give either --snapshot-file or --once");
+        }
+        if (use.eachMember && (file.isPresent() || use.once)) {
+            throw SnapshotFailure.arguments(
+                    "--each-member goes with neither --snapshot-file nor --once");
         }
     }
 
@@ -229,12 +322,14 @@ final class BackupRestore implements Callable<Integer> {
                 + " can be restored; nothing was written");
     }
 
-    /// @return the next step for the operator
-    private String restore(BackupReplay replay, StorageProvider provider, RestoreSpace space)
-            throws IOException {
+    /// Writes the result, and returns the next step for the operator.
+    private interface Writing {
+        String run() throws IOException;
+    }
+
+    private static String write(RestoreSpace space, Writing writing) throws IOException {
         try {
-            return file.isPresent()
-                    ? restoreToFile(replay, provider) : restoreToDirectory(replay, provider);
+            return writing.run();
         } catch (IOException | RuntimeException failed) {
             space.explain(failed).ifPresent(reason -> {
                 throw SnapshotFailure.because(reason);
@@ -243,13 +338,14 @@ final class BackupRestore implements Callable<Integer> {
         }
     }
 
-    private String restoreToFile(BackupReplay replay, StorageProvider provider) throws IOException {
+    private String restoreToFile(BackupReplay replay, StorageProvider provider,
+            LongUnaryOperator bumpOf) throws IOException {
         Path path = file.orElseThrow();
         PrivateFile.requireRegular(path);
         Path work = Files.createTempDirectory(
                 path.toAbsolutePath().getParent(), path.getFileName() + ".work");
         try (StorageEngine engine = provider.open(work, source.settings().options())) {
-            replay.restoreInto(engine, this::bumpOf);
+            replay.restoreInto(engine, bumpOf);
             SnapshotWriter.write(engine, path, err);
         } finally {
             DiskFiles.INSTANCE.deleteTree(work);
@@ -258,34 +354,41 @@ final class BackupRestore implements Callable<Integer> {
     }
 
     private String restoreToDirectory(BackupReplay replay, StorageProvider provider) {
-        Restore.Plan plan =
-                member.plan(Path.of(""), true, revisionBump(), source.settings(), providers);
+        Restore.Plan plan = member.plan(Path.of(""), true, givenBump.orElse(Restore.PENDING_BUMP),
+                source.settings(), providers);
         new Restore(DiskFiles.INSTANCE, provider, source.settings().options(), plan).run(replay)
                 .forEach(warning -> err.println("warning: " + warning));
         return member.howToStart();
     }
 
-    private void report(BackupHistory history, BackupReplay.Reached reached, long used) {
-        long bump = bumpOf(reached.revision());
-        long bumped = reached.revision() + bump;
-        if (bump > 0 && bumped <= used) {
+    private void warnOfLaterRevisions(BackupHistory history, long revision, long bump, long used) {
+        if (bump > 0 && revision + bump <= used) {
             err.println("warning: the backup has revisions up to " + used + ", which clients may"
                     + " remember. Unless another member was restored with these flags, restore"
-                    + " again with a larger --bump-revision.");
+                    + " again without --bump-revision.");
         }
         BackupMoment end = RestoreGoal.lastMoment(history);
-        if (end.revision() > reached.revision()) {
+        if (end.revision() > revision) {
             err.println("the backup has later writes, which are not restored; it ends at " + end);
         }
+    }
+
+    private void report(BackupHistory history, BackupReplay.Reached reached, long bump,
+            String tokenFlag) {
+        boolean pending = bump == Restore.PENDING_BUMP;
         out.println("restored index " + reached.index() + ", revision " + reached.revision()
-                + (bump > 0 ? ", bumped to " + bumped : ""));
-        out.println("other members must restore with "
-                + RestorePoint.flags(history, reached.index()) + " --bump-revision " + bump
-                + (tolerance.allowWithdrawn ? " " + RestorePoint.ALLOW_WITHDRAWN : "")
-                + (tolerance.repairInvalidRows ? " " + InvalidRowPolicy.FLAG : ""));
-        if (givenBump.isEmpty() && file.isPresent()) {
+                + (bump > 0 ? ", bumped to " + (reached.revision() + bump) : ""));
+        if (!use.eachMember) {
+            out.println("other members must restore with "
+                    + RestorePoint.flags(history, reached.index())
+                    + (pending ? "" : " --bump-revision " + bump) + tokenFlag + tolerance.flags());
+        }
+        if (pending) {
+            out.println(RestoreNotices.PENDING_BUMP);
+        } else if (givenBump.isEmpty()) {
             out.println("copy this one file to all members: another run can take another bump"
                     + " from the clock");
         }
+        out.println(RestoreNotices.LOCKS);
     }
 }

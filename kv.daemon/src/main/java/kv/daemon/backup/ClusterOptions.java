@@ -1,5 +1,6 @@
 package kv.daemon.backup;
 
+import java.util.Optional;
 import java.util.function.Predicate;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.FoundingUrls;
@@ -11,6 +12,8 @@ import picocli.CommandLine.Option;
 /// The flags that describe the new cluster of a restore. They are the same as the server's.
 final class ClusterOptions {
 
+    private static final String DEFAULT_TOKEN = "etcd-cluster";
+
     @Option(names = "--name", defaultValue = "default", paramLabel = "NAME",
             description = "this member's name (default: ${DEFAULT-VALUE})")
     private String name = "";
@@ -20,9 +23,10 @@ final class ClusterOptions {
             description = "all members of the new cluster (default: ${DEFAULT-VALUE})")
     private String initialCluster = "";
 
-    @Option(names = "--initial-cluster-token", defaultValue = "etcd-cluster", paramLabel = "TOKEN",
-            description = "used to derive the new cluster's id (default: ${DEFAULT-VALUE})")
-    private String token = "";
+    @Option(names = "--initial-cluster-token", paramLabel = "TOKEN",
+            description = "used to derive the new cluster's id (default: " + DEFAULT_TOKEN
+                    + " for a snapshot, and a new one for a backup)")
+    private Optional<String> token = Optional.empty();
 
     @Option(names = "--initial-advertise-peer-urls", defaultValue = "http://localhost:2380",
             paramLabel = "URL,...",
@@ -33,13 +37,37 @@ final class ClusterOptions {
         return name;
     }
 
+    boolean hasToken() {
+        return token.isPresent();
+    }
+
+    /// Makes the token depend on the restored data. So the ids differ from those of the cluster
+    /// that wrote the data, and of members that restore other data.
+    ///
+    /// @return the token that is used from now on
+    String bindToken(String data) {
+        token = Optional.of(tokenBoundTo(data));
+        return token.get();
+    }
+
+    private String tokenBoundTo(String data) {
+        return token.orElse("restored") + "-" + data;
+    }
+
+    /// The id that the cluster gets after [#bindToken].
+    long idBoundTo(String data) {
+        return ClusterBootstrap.of(name,
+                Flags.cluster(initialCluster, tokenBoundTo(data), peerUrls, _ -> true)).clusterId();
+    }
+
     /// The initial members with their ids.
     ///
     /// @param schemes whether a transport plugin has a URL scheme
     /// @throws SnapshotFailure if this member is not among the initial members
     /// @throws kv.member.config.RefusedStart when URLs are invalid or inconsistent
     ClusterBootstrap founding(Predicate<String> schemes) {
-        ClusterConfig cluster = Flags.cluster(initialCluster, token, peerUrls, schemes);
+        ClusterConfig cluster =
+                Flags.cluster(initialCluster, token.orElse(DEFAULT_TOKEN), peerUrls, schemes);
         if (!cluster.initial().containsKey(name)) {
             throw SnapshotFailure.because("couldn't find local name \"" + name
                     + "\" in the initial cluster configuration");

@@ -50,6 +50,10 @@ final class DirectoryOptions {
         return dryRun;
     }
 
+    ClusterOptions cluster() {
+        return cluster;
+    }
+
     ConfigFileOption configFile() {
         return configFile;
     }
@@ -90,7 +94,7 @@ final class DirectoryOptions {
     }
 
     /// Checks the flags of the cluster, and derives its ids.
-    private ClusterBootstrap clusterBootstrap(EngineOptions settings, Providers providers) {
+    ClusterBootstrap clusterBootstrap(EngineOptions settings, Providers providers) {
         return cluster.founding(scheme -> providers.hasScheme(scheme, settings.plugins()));
     }
 

@@ -26,6 +26,7 @@ record DirectorySnapshot(
     ///
     /// @return the storage version of the snapshot; empty before 3.6
     String save(Path dataDirectory, Path target) throws IOException {
+        state.includeUncommitted();
         try (StoppedDirectory member = StoppedDirectory.open(dataDirectory, state.walDirectory())) {
             if (member.directory().engine().isEmpty()) {
                 if (member.isEtcdDirectory()) {

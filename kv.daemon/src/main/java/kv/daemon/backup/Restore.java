@@ -23,7 +23,9 @@ import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.daemon.backup.restore.InvalidRowPolicy;
 import kv.daemon.backup.restore.RepairedRows;
+import kv.daemon.backup.restore.RestoreNotices;
 import kv.member.cluster.ClusterBootstrap;
+import kv.member.restore.PendingBump;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
 import kv.store.bolt.EngineLoader;
@@ -53,7 +55,8 @@ import kv.store.wal.WalState;
 /// restored data. Without them, it gets a snapshot.
 public final class Restore {
 
-    private static final long TERM = 1;
+    /// The value of [Plan#revisionBump] that leaves the bump to the cluster's first leader.
+    public static final long PENDING_BUMP = -1;
 
     /// Name of a directory that every new file system contains. If it is the only file in the
     /// target directory, the target counts as empty.
@@ -78,9 +81,14 @@ public final class Restore {
     /// @param founding the members and ids of the new cluster
     /// @param skipHashCheck whether to accept a file with a missing or wrong SHA-256
     /// @param revisionBump number that is added to the revision of the snapshot. If it is not 0,
-    ///     all revisions up to the new one are marked as compacted
+    ///     all revisions up to the new one are marked as compacted. Or [#PENDING_BUMP]
     public record Plan(Path snapshot, Path dataDirectory, Optional<Path> walDirectory,
             ClusterBootstrap founding, boolean skipHashCheck, long revisionBump) {
+
+        /// The term at which the log begins.
+        long term() {
+            return revisionBump == PENDING_BUMP ? PendingBump.LOG_TERM : 1;
+        }
     }
 
     /// The steps after the check of the directories; they return warnings.
@@ -134,7 +142,7 @@ public final class Restore {
         return inUnusedDirectory(() -> {
             List<String> warnings = new ArrayList<>();
             stage(engine -> {
-                replay.restoreInto(engine, _ -> plan.revisionBump());
+                replay.restoreInto(engine, _ -> Math.max(0, plan.revisionBump()));
                 warnings.addAll(Contents.check(engine));
                 replay.mark().write(files, staging);
                 EngineLoader.amend(engine, contents(RestoredRows.fullLeases(engine), emptied));
@@ -220,8 +228,12 @@ public final class Restore {
         refuseWrongHash();
         try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
             file.check();
-            List<String> warnings = Contents.check(new BoltRows(file));
+            List<String> warnings = new ArrayList<>(Contents.check(new BoltRows(file)));
             invalidRows.check(plan.snapshot(), new BoltRows(file));
+            if (plan.revisionBump() == PENDING_BUMP) {
+                RestoreNotices.clockWarning(RestoredRows.newestRevision(file))
+                        .ifPresent(warnings::add);
+            }
             return warnings;
         }
     }
@@ -289,7 +301,7 @@ public final class Restore {
     private EngineLoader.Contents contents(List<EngineLoader.Row> added, Table... emptied) {
         List<EngineLoader.Row> rows = new ArrayList<>(added);
         List<MemberRow> members = plan.founding().members();
-        rows.addAll(RestoredRows.of(members, TERM));
+        rows.addAll(RestoredRows.of(members, plan.term()));
         Set<Table> replaced = EnumSet.of(Table.MEMBERS, Table.MEMBERS_REMOVED, Table.CLUSTER);
         replaced.addAll(List.of(emptied));
         return new EngineLoader.Contents(replaced, rows, members.size());
@@ -306,8 +318,8 @@ public final class Restore {
                 .build();
         long index = founding.members().size();
         Wal.createAfter(WalDirectory.of(files, path.toAbsolutePath()), metadata,
-                new WalSnapshot(index, TERM, voters.toByteString()),
-                new WalState(TERM, 0, index));
+                new WalSnapshot(index, plan.term(), voters.toByteString()),
+                new WalState(plan.term(), 0, index));
     }
 
     private void finish() throws IOException {

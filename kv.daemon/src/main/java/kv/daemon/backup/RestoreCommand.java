@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.spi.storage.StorageProvider;
 import kv.daemon.backup.output.ProgressLines;
 import kv.daemon.backup.restore.InvalidRowPolicy;
+import kv.daemon.backup.restore.RestoreNotices;
 import kv.store.file.BrokenStore;
 import kv.store.file.DiskFiles;
 import picocli.CommandLine.Command;
@@ -40,12 +42,11 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(names = InvalidRowPolicy.FLAG, description = InvalidRowPolicy.HELP)
     private boolean repairInvalidRows;
 
-    @Option(names = "--bump-revision", defaultValue = "0", paramLabel = "N",
-            description = "add this number to the revision (default: ${DEFAULT-VALUE})")
-    private long bumpRevision;
+    @Option(names = "--bump-revision", paramLabel = "N", description = RestoreNotices.BUMP_HELP)
+    private Optional<Long> givenBump = Optional.empty();
 
     @Option(names = "--mark-compacted", description = "mark revisions up to the new one as"
-            + " compacted; required with --bump-revision")
+            + " compacted; required with a --bump-revision above 0")
     private boolean markCompacted;
 
     @Option(names = "--once", description = "for a command that runs before each start: do nothing"
@@ -61,7 +62,7 @@ final class RestoreCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Path file = Path.of(SnapshotProgram.file(
                 arguments, "snapshot restore requires exactly one argument"));
-        if (bumpRevision < 0 || bumpRevision > 0 != markCompacted) {
+        if (givenBump.filter(bump -> bump < 0 || bump > 0 != markCompacted).isPresent()) {
             throw SnapshotFailure.arguments("--mark-compacted required if --revision-bump > 0");
         }
         boolean dryRun = member.isDryRun(once);
@@ -70,7 +71,8 @@ final class RestoreCommand implements Callable<Integer> {
         if (once && member.isRestored(member.newCluster(settings, providers), err)) {
             return 0;
         }
-        Restore.Plan plan = member.plan(file, skipHashCheck, bumpRevision, settings, providers);
+        Restore.Plan plan = member.plan(
+                file, skipHashCheck, givenBump.orElse(Restore.PENDING_BUMP), settings, providers);
         var restore = new Restore(DiskFiles.INSTANCE, provider, settings.options(), plan);
         if (repairInvalidRows) {
             restore.repairInvalidRows(err);
@@ -88,6 +90,10 @@ final class RestoreCommand implements Callable<Integer> {
         } catch (BrokenStore broken) {
             throw SnapshotFailure.because(broken.getMessage());
         }
+        if (givenBump.isEmpty()) {
+            err.println(RestoreNotices.PENDING_BUMP);
+        }
+        err.println(RestoreNotices.LOCKS);
         err.println("restored snapshot; " + member.howToStart());
         return 0;
     }

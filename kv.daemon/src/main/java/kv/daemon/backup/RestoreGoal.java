@@ -56,10 +56,9 @@ record RestoreGoal(Coordinate coordinate, long value) {
         requireNoGap(archive, history);
         if (coordinate == Coordinate.TIME) {
             requireNoUnrelatedHistory(new HistoryAncestry(archive, histories), succession, history);
-            requireNotInGap(archive, history);
+            requireReached(archive, history);
         }
-        // kvd init restore names the end of the backup by the current time.
-        if (coordinate == Coordinate.TIME && value > lastMoment(history).timeMs()) {
+        if (equals(END)) {
             warnOfHigherRevisions(history, histories, err);
         }
         return switch (coordinate) {
@@ -103,35 +102,48 @@ record RestoreGoal(Coordinate coordinate, long value) {
         }
     }
 
-    /// Refuses a time between the end of a history and the beginning of the next one, if that has
-    /// further writes. The backup has no times for the writes in that gap.
-    private void requireNotInGap(BackupArchive archive, BackupHistory chosen) throws IOException {
+    /// Refuses a time after the end of a history, because the cluster may have taken writes that
+    /// the backup lacks. That is not so if the same cluster began its next history without a write.
+    private void requireReached(BackupArchive archive, BackupHistory chosen) throws IOException {
         BackupMoment end = lastMoment(chosen);
         if (value <= end.timeMs() || equals(END)) {
             return;
         }
         // Lists all histories, because --history must not hide the gap.
         var ancestry = new HistoryAncestry(archive, archive.histories());
+        boolean idle = false;
         for (BackupHistory next : ancestry.histories()) {
             BackupMoment first = firstMoment(next);
-            if (value < first.timeMs() && first.revision() > end.revision()
-                    && ancestry.mayFollow(next, chosen)) {
-                throw SnapshotFailure.because("the backup has a gap between " + end + " and "
-                        + first + ". Next: choose " + RestorePoint.flags(chosen, end.index())
-                        + (next.snapshots().isEmpty() ? ", or a later moment from kvd backup list."
-                                : ", or " + RestorePoint.flags(next, first.index()) + "."));
+            if (value < first.timeMs() && ancestry.mayFollow(next, chosen)) {
+                requireNoWriteBefore(next, chosen);
+                idle |= first.revision() == end.revision();
             }
+        }
+        if (!idle) {
+            throw SnapshotFailure.because("the backup ends at " + end + ", so it cannot show what"
+                    + " was written up to " + this + ". Next: to restore all that it has, leave out"
+                    + " --to-time, or give " + RestorePoint.flags(chosen, end.index()) + ".");
+        }
+    }
+
+    private static void requireNoWriteBefore(BackupHistory next, BackupHistory chosen) {
+        BackupMoment end = lastMoment(chosen);
+        BackupMoment first = firstMoment(next);
+        if (first.revision() > end.revision()) {
+            throw SnapshotFailure.because("the backup has a gap between " + end + " and "
+                    + first + ". Next: choose " + RestorePoint.flags(chosen, end.index())
+                    + (next.snapshots().isEmpty() ? ", or a later moment from kvd backup list."
+                            : ", or " + RestorePoint.flags(next, first.index()) + "."));
         }
     }
 
     /// Warns of other histories that end at a higher revision than the chosen one. Without a
     /// recorded succession, histories are ordered by the leaders' clocks, which may be wrong.
-    private void warnOfHigherRevisions(
+    private static void warnOfHigherRevisions(
             BackupHistory chosen, List<BackupHistory> histories, PrintStream err) {
         long revision = lastMoment(chosen).revision();
         histories.stream()
                 .filter(one -> !one.snapshots().isEmpty() && lastMoment(one).revision() > revision)
-                .filter(one -> lastMoment(one).timeMs() <= value)
                 .forEach(one -> err.println("warning: history " + one.id() + " ends at "
                         + lastMoment(one)
                         + ", which is earlier but has a higher revision; if a clock"
@@ -140,12 +152,9 @@ record RestoreGoal(Coordinate coordinate, long value) {
 
     private long indexAtTime(BackupArchive archive, BackupHistory history, PrintStream err)
             throws IOException {
-        BackupMoment last = lastMoment(history);
-        if (!equals(END) && value > last.timeMs()) {
-            err.println("warning: the backup has nothing between " + last + " and " + this);
-        }
         try {
-            BackupMoment found = equals(END) ? last : momentAtTime(archive, history, err);
+            BackupMoment found =
+                    equals(END) ? lastMoment(history) : momentAtTime(archive, history, err);
             requireOneLog(archive, history, found);
             return found.index();
         } catch (DamagedPiece damaged) {

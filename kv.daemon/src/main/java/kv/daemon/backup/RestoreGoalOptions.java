@@ -27,16 +27,17 @@ public final class RestoreGoalOptions {
         return !goal().equals(RestoreGoal.END);
     }
 
-    /// A flag and its value that name the moment for the restores of all members. The end of the
-    /// backup moves as soon as a restored member writes there, so `now` takes the place of the end.
-    public List<String> fixedFlags(Instant now) {
+    /// The flag and its value that name the moment; nothing for the end of the backup.
+    public List<String> flags(Instant now) {
         RestoreGoal goal = goal();
+        if (!isGiven()) {
+            return List.of();
+        }
         if (goal.coordinate() == RestoreGoal.Coordinate.TIME) {
-            Instant fixed = Instant.ofEpochMilli(isGiven() ? goal.value() : now.toEpochMilli());
+            Instant fixed = Instant.ofEpochMilli(goal.value());
             if (fixed.isAfter(now)) {
-                throw SnapshotFailure.arguments("--to-time is in the future, so members could"
-                        + " restore different moments. Next: check the time zone, or leave the"
-                        + " flag out to restore everything up to now.");
+                throw SnapshotFailure.arguments("--to-time is in the future. Next: check the time"
+                        + " zone, or leave the flag out to restore the end of the backup.");
             }
             return List.of("--to-time", fixed.toString());
         }

@@ -23,6 +23,11 @@ record RestorePoint(BackupHistory history, long index, long revision,
         this(history, index, revision, Set.of());
     }
 
+    /// A text that differs between points with different data.
+    String name() {
+        return history.id() + (index == Long.MAX_VALUE ? "-revision-" + revision : "-" + index);
+    }
+
     /// The snapshots from which the point could be reached, newest first.
     List<BackupPiece> snapshots() {
         return history.snapshots().reversed().stream()

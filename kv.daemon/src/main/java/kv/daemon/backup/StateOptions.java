@@ -17,7 +17,7 @@ public final class StateOptions {
     private Optional<Path> walDirectory = Optional.empty();
 
     @Option(names = "--include-uncommitted", description = "also apply the entries that the member"
-            + " does not know to be committed")
+            + " does not know to be committed, as a snapshot always does")
     private boolean uncommitted;
 
     @Option(names = "--allow-damage", description = "use what is readable of a damaged member")
@@ -30,6 +30,11 @@ public final class StateOptions {
 
     boolean allowsDamage() {
         return allowDamage;
+    }
+
+    /// For a rescue: the last acknowledged writes may be beyond the stored commit index.
+    void includeUncommitted() {
+        uncommitted = true;
     }
 
     /// Applies the log to an engine, and warns of entries that are missing from the result.

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kv.daemon.backup.restore.RestoreNotices;
 
 /// The steps that make a new cluster from a backup, a snapshot or a surviving member.
 record RecoverySteps(ShellCommands shell, Procedure procedure) {
@@ -14,8 +15,8 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
             + " data lacks,\nand clients remember its revisions.";
     private static final String BACKUP_NOTICE = """
 
-            With --with-backup, the recovery uses the backup if the backup has later writes. Add any
-            credentials to both kvd recover commands. If the backup is lost, delete that flag.""";
+            The recovery uses the backup if the backup has later writes. Add any credentials to both
+            kvd recover commands. If the backup is lost, add --without-backup to both.""";
 
     /// @return the text that precedes the steps
     String restoring(RestoreSourceOptions source) throws IOException {
@@ -61,7 +62,7 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
         return source.explanation() + """
                 To restore different data, repeat kvd init restore with --to-time, --to-revision,
                 --to-index, --history or --snapshot.
-                """ + prerequisites(source);
+                """ + prerequisites(source) + RestoreNotices.LOCKS + "\n";
     }
 
     private String prerequisites(RestoreSourceOptions source) throws IOException {
@@ -115,8 +116,7 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
     String recovering(MemberEntry survivor, List<MemberEntry> others) throws IOException {
         String name = survivor.name();
         boolean hasBackup = shell.hasBackup(survivor);
-        String flags = " --config-file " + shell.installed(survivor, "kvd.yml")
-                + (hasBackup ? " --with-backup" : "");
+        String flags = " --config-file " + shell.installed(survivor, "kvd.yml");
         procedure.beforeCopying(Instruction.of("Check the data of " + name + ". This step changes"
                 + " nothing." + (hasBackup ? BACKUP_NOTICE : ""),
                 shell.requireUnfinished(survivor) + " && " + shell.dryRun(survivor,
@@ -143,7 +143,7 @@ record RecoverySteps(ShellCommands shell, Procedure procedure) {
         others.forEach(other -> ending.append("  ").append(shell.addMember(other)).append('\n'));
         procedure.endWith(ending.toString());
         return name + " is now the only member in the folder. The certificates of the other members"
-                + " are revoked.\n";
+                + " are revoked.\n" + RestoreNotices.LOCKS + "\n";
     }
 
     /// Older data has older users and passwords, and the console asks for no certificate.

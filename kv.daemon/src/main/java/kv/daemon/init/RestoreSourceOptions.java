@@ -9,7 +9,7 @@ import java.util.Optional;
 import kv.api.pb.snappb.snapshot;
 import kv.daemon.backup.Restore;
 import kv.daemon.backup.RestoreGoalOptions;
-import kv.daemon.backup.restore.RevisionBump;
+import kv.daemon.backup.restore.RestoreNotices;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -27,56 +27,43 @@ final class RestoreSourceOptions {
             + " of the backup; the steps copy this file to the members")
     private Optional<Path> snapshot = Optional.empty();
 
-    @Option(names = "--bump-revision", paramLabel = "N", description = "add this number to the"
-            + " revision, so that watching clients read the data again; 0 keeps the key history"
-            + " (default for a snapshot: as for kvd recover)")
+    @Option(names = "--bump-revision", paramLabel = "N", description = RestoreNotices.BUMP_HELP)
     private Optional<Long> revisionBump = Optional.empty();
 
     Optional<Path> snapshot() {
         return snapshot;
     }
 
-    /// The flags that restore the same data whenever and wherever the command runs.
-    List<String> flags(Instant now) throws IOException {
+    /// The flags of each member's restore.
+    List<String> flags(Instant now) {
         if (revisionBump.orElse(0L) < 0) {
             throw new InitRefusal("--bump-revision must not be negative");
         }
-        if (snapshot.isPresent()) {
-            if (moment.isGiven() || history.isPresent()) {
-                throw new InitRefusal("a snapshot has only one moment: give --snapshot without"
-                        + " --history, --to-time, --to-revision and --to-index");
-            }
-            return snapshotFlags(snapshot.get(), now);
-        }
         List<String> words = new ArrayList<>();
-        history.ifPresent(id -> words.addAll(List.of("--history", id)));
-        words.addAll(moment.fixedFlags(now));
+        if (snapshot.isEmpty()) {
+            words.add("--each-member");
+            history.ifPresent(id -> words.addAll(List.of("--history", id)));
+            words.addAll(moment.flags(now));
+        } else if (moment.isGiven() || history.isPresent()) {
+            throw new InitRefusal("a snapshot has only one moment: give --snapshot without"
+                    + " --history, --to-time, --to-revision and --to-index");
+        }
         revisionBump.ifPresent(bump -> words.addAll(List.of("--bump-revision", bump.toString())));
+        if (snapshot.isPresent() && revisionBump.orElse(0L) > 0) {
+            words.add("--mark-compacted");
+        }
         return words;
     }
 
-    /// The default bump is that of `kvd recover`, because a snapshot does not know the revisions of
-    /// earlier restores.
-    private List<String> snapshotFlags(Path file, Instant now) throws IOException {
-        long bump = revisionBump.isPresent()
-                ? revisionBump.get() : RevisionBump.byDefault(Restore.revisionOf(file), now);
-        return bump == 0 ? List.of()
-                : List.of("--bump-revision", Long.toString(bump), "--mark-compacted");
-    }
-
     /// Tells the operator what the commands restore.
-    String explanation() {
+    String explanation() throws IOException {
         if (snapshot.isPresent()) {
+            Optional<String> warning = revisionBump.isPresent() ? Optional.empty()
+                    : RestoreNotices.clockWarning(Restore.revisionOf(snapshot.get()));
             return "These commands restore a snapshot. Afterwards, delete the snapshot's copies"
-                    + " on the members.\n";
+                    + " on the members.\n" + warning.map("Warning: %s\n"::formatted).orElse("");
         }
-        if (moment.isGiven()) {
-            return "These commands restore the same moment at every member.\n";
-        }
-        return """
-                These commands restore the backup up to now, according to this machine's clock.
-                Writes from now on are not restored. If clients still write, stop those clients, and
-                run kvd init restore again.
-                """;
+        return moment.isGiven() ? "These commands restore the same moment at every member.\n"
+                : "These commands restore all that the backup has when the members have stopped.\n";
     }
 }

@@ -19,6 +19,7 @@ import kv.member.cluster.LearnerLimit;
 import kv.member.cluster.Membership;
 import kv.member.cluster.peer.WireSnapshots;
 import kv.member.cluster.version.EtcdVersions;
+import kv.member.restore.PendingBump;
 import kv.raft.model.ConfState;
 import kv.raft.model.SnapshotMeta;
 import kv.store.bolt.BoltFile;
@@ -71,6 +72,11 @@ final class EtcdExport {
         if (at.index() == 0) {
             throw new StoreRefusal(member.log().path(), "has no entry that is known as committed",
                     "start the member with kvd, wait until it is healthy, and stop it.");
+        }
+        if (PendingBump.isAt(new WalPosition(at.index(), at.term()), at.confState())) {
+            throw new StoreRefusal(member.log().path(), "is that of a restore whose revision is not"
+                    + " raised yet", "start the member with kvd, wait until it is healthy, and stop"
+                    + " it; or restore with --bump-revision.");
         }
         log = Wal.inspect(member.log(), at.index(), entry -> entry.index() > at.index());
         Membership stored = new Cluster(

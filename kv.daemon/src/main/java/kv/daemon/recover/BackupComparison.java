@@ -19,7 +19,7 @@ final class BackupComparison implements AutoCloseable {
     private final PrintStream out;
     private final PrintStream err;
 
-    /// @param target empty if the operator has not asked for the comparison
+    /// @param target empty if there is no backup to compare with
     /// @param out receives the result
     BackupComparison(Optional<BackupTarget> target, PrintStream out, PrintStream err) {
         this.target = target.map(opened -> new RetryingBackupTarget(opened, Clock.SYSTEM, err));
@@ -46,7 +46,7 @@ final class BackupComparison implements AutoCloseable {
         } catch (IOException failure) {
             throw RefusedStart.because("cannot recover", "cannot compare the survivor with the"
                     + " backup: " + failure.getMessage() + ". Next: examine the backup with kvd"
-                    + " backup list, or leave out --with-backup to use only the survivor's data.");
+                    + " backup list, or give --without-backup to use only the survivor's data.");
         }
     }
 
@@ -58,7 +58,7 @@ final class BackupComparison implements AutoCloseable {
         if (end.moment().revision() < committedRevision) {
             throw RefusedStart.because("cannot recover", "the backup has the later log, but lacks"
                     + " the survivor's revision " + committedRevision + ", so the backup may be"
-                    + " from before a restore. Next: leave out --with-backup to use the survivor's"
+                    + " from before a restore. Next: give --without-backup to use the survivor's"
                     + " data, or use kvd backup restore.");
         }
     }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.ToLongFunction;
@@ -16,12 +15,13 @@ import kv.daemon.backup.Providers;
 import kv.daemon.backup.Restore;
 import kv.daemon.backup.StoppedDirectory;
 import kv.daemon.backup.output.ProgressLines;
+import kv.daemon.backup.restore.RestoreNotices;
 import kv.daemon.backup.restore.RestoreSpace;
-import kv.daemon.backup.restore.RevisionBump;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.config.RefusedStart;
 import kv.member.loop.Clock;
 import kv.member.offline.StoppedMemberState;
+import kv.member.restore.RevisionBump;
 import kv.member.storage.ReadOnlyEngine;
 import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
@@ -63,7 +63,7 @@ public final class RecoverCommand implements Callable<Integer> {
     private final NewMemberOptions member = new NewMemberOptions();
 
     @Option(names = "--bump-revision", paramLabel = "N", description = "add this number to the"
-            + " revision (default: raise the revision to 100000 for each second since 2020)")
+            + " revision (default: raise the revision above all that clients have seen)")
     private Optional<Long> givenBump = Optional.empty();
 
     @Option(names = "--dry-run", description = "check the flags and the data, but write nothing;"
@@ -200,8 +200,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private void createMember(Origin origin, ClusterBootstrap cluster, RecoveryTarget target,
             String engine) throws IOException {
-        long bump = givenBump.orElse(RevisionBump.byDefault(
-                origin.revision(), Instant.ofEpochMilli(Clock.SYSTEM.unixMs())));
+        long bump = givenBump.orElseGet(() -> defaultBump(origin.revision()));
         var restore = new Restore(files, settings.provider(engine, providers), settings.options(),
                 new Restore.Plan(source.directory(), target.workDirectory(), target.outsideLog(),
                         cluster, true, bump));
@@ -224,6 +223,12 @@ public final class RecoverCommand implements Callable<Integer> {
             out.println("recovered index " + origin.index() + ", revision " + revision
                     + ", bumped to " + (revision + bump));
         }
+    }
+
+    private long defaultBump(long revision) {
+        RestoreNotices.clockWarning(revision)
+                .ifPresent(warning -> err.println("warning: " + warning));
+        return RevisionBump.target(revision, Clock.SYSTEM.unixMs()) - revision;
     }
 
     /// After a crash, the latest values are only in the log.
@@ -264,6 +269,7 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     private void printSteps(ClusterBootstrap cluster, String howToStart) {
+        out.println(RestoreNotices.LOCKS);
         out.print("""
                 %s is the only member of the new cluster %x.
                 If you follow the steps of kvd init recover, continue there. Otherwise:

@@ -2,6 +2,7 @@ package kv.daemon.recover;
 
 import java.io.PrintStream;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import kv.api.spi.backup.BackupTarget;
@@ -9,6 +10,7 @@ import kv.daemon.backup.Providers;
 import kv.member.config.BackupConfig;
 import kv.member.config.PluginConfig;
 import kv.member.config.RefusedStart;
+import kv.store.file.DataDirectory;
 import kv.store.file.DiskFiles;
 import kv.store.wal.WalDirectory;
 import picocli.CommandLine.Option;
@@ -30,8 +32,12 @@ final class SourceOptions {
 
     @Option(names = "--with-backup", arity = "0..1", paramLabel = "URL",
             description = "compare the survivor with the continuous backup, and use the newer data"
-                    + " (default URL: from --config-file)")
+                    + " (default: the backup in --config-file)")
     private Optional<URI> backupUrl = Optional.empty();
+
+    @Option(names = "--without-backup",
+            description = "use only the survivor, although the backup may have later writes")
+    private boolean withoutBackup;
 
     @Option(names = "--backup-key-file", paramLabel = "FILE",
             description = "the keys of an encrypted backup, as for the server")
@@ -54,16 +60,24 @@ final class SourceOptions {
         return new SurvivorCheck(from, allowDamage, err);
     }
 
-    /// @return empty without `--with-backup`
+    /// @return empty if the survivor had no backup, or the operator does without it
+    /// @throws RefusedStart if there is a backup, but its URL is unknown
     Optional<BackupTarget> openBackup(
             Optional<BackupConfig> configured, Providers providers, PluginConfig plugins) {
-        if (backupUrl.isEmpty()) {
+        if (withoutBackup && backupUrl.isPresent()) {
+            throw RefusedStart.because(
+                    "cannot recover", "give either --with-backup or --without-backup.");
+        }
+        boolean hadBackup = Files.exists(DataDirectory.firstBackupStart(from));
+        if (withoutBackup || backupUrl.isEmpty() && configured.isEmpty() && !hadBackup) {
             return Optional.empty();
         }
         URI url = backupUrl.filter(given -> !given.toString().isEmpty())
                 .or(() -> configured.map(BackupConfig::url))
-                .orElseThrow(() -> RefusedStart.because("cannot recover",
-                        "--with-backup needs a URL, or a --config-file that has backup-url."));
+                .orElseThrow(() -> RefusedStart.because("cannot recover", (backupUrl.isEmpty()
+                        ? "the survivor has run with a backup, which may have later writes"
+                        : "--with-backup needs a URL") + ". Next: give --with-backup URL, a"
+                        + " --config-file that has backup-url, or --without-backup."));
         return Optional.of(providers.backupTarget(
                 url, keyFile.or(() -> configured.flatMap(BackupConfig::keyFile)), plugins));
     }

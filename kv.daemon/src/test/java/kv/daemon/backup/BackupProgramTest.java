@@ -26,14 +26,15 @@ import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.api.spi.storage.Table;
 import kv.daemon.ToolFixtures;
-import kv.daemon.backup.restore.RevisionBump;
 import kv.member.backup.archive.BackupMoment;
 import kv.member.backup.archive.BackupPiece;
 import kv.member.backup.archive.HistoryLineage;
 import kv.member.backup.archive.RestoreMark;
 import kv.member.backup.archive.WriterNotes;
 import kv.member.config.PluginConfig;
+import kv.member.loop.Clock;
 import kv.member.offline.StoppedMemberState;
+import kv.member.restore.RevisionBump;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
 import kv.store.engine.KvHash;
@@ -126,17 +127,26 @@ class BackupProgramTest {
         assertRestores(history, 17, "--to-revision", "18");
         assertRestores(history, 25, "--to-index", "25");
         assertRestores(history, 33, "--to-time", "2026-01-31T10:00:33.9+01:00");
-        assertHas(assertRestores(history, 40, "--to-time", "2026-02-01 00:00:00Z"),
-                "warning: the backup has nothing between " + history.moment(40));
         assertEquals(List.of("backup", "out.db"), names(temp));
+    }
+
+    @Test
+    void aTimeAfterTheEndNeedsAPieceThatShowsNoWrites() throws IOException {
+        String time = "--to-time=2026-01-31 09:00:50Z";
+        assertHas(restoreFile(1, time), "ends at " + history.moment(40), "leave out --to-time");
+        assertEquals(List.of("backup"), names(temp));
+
+        history.writeLog(41, 40,
+                List.of(history.moment(40), new BackupMoment(40, 41, BEGIN_MS + 50_000)));
+        assertRestores(history, 40, time);
     }
 
     @Test
     void aDirectoryGetsTheBumpAndTheRecordedSettings() throws IOException {
         history.writeLog(41, HistoryFixture.LEASE_GRANT_INDEX);
         Path data = temp.resolve("data");
-        assertHas(run(0, "restore", "--data-dir", data.toString()),
-                "restored index 100, revision 100, bumped to 1000000100");
+        assertHas(run(0, "restore", "--data-dir", data.toString(), "--bump-revision=1000000000"),
+                "restored index 100, revision 100, bumped to 1000000100", "Locks");
         assertEquals(Optional.of(new RestoreMark("a", 100)),
                 RestoreMark.read(DiskFiles.INSTANCE, data));
         assertEquals(List.of("member"), names(data));
@@ -175,13 +185,13 @@ class BackupProgramTest {
 
     @Test
     void aSnapshotFileBeginsAtTheClocksRevision() throws IOException {
-        long before = RevisionBump.clockRevision(Instant.now());
+        long before = RevisionBump.target(0, Clock.SYSTEM.unixMs());
 
         long late = revisionOfRestoredFile(40);
         long early = revisionOfRestoredFile(10);
 
         assertTrue(before <= late && late < early, late + ", " + early);
-        assertTrue(early <= RevisionBump.clockRevision(Instant.now()));
+        assertTrue(early <= RevisionBump.target(0, Clock.SYSTEM.unixMs()));
     }
 
     private long revisionOfRestoredFile(long index) throws IOException {
@@ -194,33 +204,21 @@ class BackupProgramTest {
         return revision;
     }
 
-    @ParameterizedTest
-    @CsvSource({"1000000016, 0", "1000000000000000, 1"})
-    void aSnapshotFileNeedsABumpOnlyForRevisionsAboveTheClock(long used, int exitCode)
-            throws IOException {
+    /// History b is that of a cluster which was restored with a huge bump.
+    @Test
+    void theDefaultBumpExceedsAHistoryAheadOfTheClockOrIsRefused() throws IOException {
+        long used = 1_000_000_000_000_000L;
         Path piece = history.directory().resolve(BackupPiece.snapshot(
                 "b", new BackupMoment(9, used, BEGIN_MS + 60_000), 1).name());
-        Files.createDirectories(piece.getParent());
-        Files.createFile(piece);
-
-        assertHas(run(exitCode, "restore", "--snapshot-file=" + temp.resolve("out.db"),
-                "--history=a", "--storage-engine", IN_MEMORY), "--bump-revision");
-    }
-
-    /// History b is that of a cluster which was restored from index 10, with the default bump.
-    @Test
-    void refusesTheDefaultBumpIfItIsUsedUp() throws IOException {
-        Path piece = history.directory().resolve(BackupPiece.snapshot(
-                "b", new BackupMoment(9, 1_000_000_016, BEGIN_MS + 60_000), 1).name());
         Files.createDirectories(piece.getParent());
         Files.createFile(piece);
         String file = "--snapshot-file=" + temp.resolve("out.db");
 
         assertHas(run(1, "restore", "--data-dir=" + temp.resolve("data"), "--history=a"),
-                "--bump-revision 2000000000");
+                "--bump-revision 1000001000000000");
         assertEquals(List.of("backup"), names(temp));
-        assertHas(run(0, "restore", file, "--history=a", "--bump-revision=2000000000"),
-                "bumped to 2000000041");
+        assertHas(run(0, "restore", file, "--history=a"), "ahead of this machine's clock");
+        assertTrue(Restore.revisionOf(temp.resolve("out.db")) > used + 1_000_000_000);
         assertHas(run(0, "restore", file, "--history=a", "--to-index=10",
                 "--bump-revision=1000000000"), "Unless another member");
     }
@@ -394,7 +392,8 @@ class BackupProgramTest {
 
         Files.delete(later);
         Files.write(full, new byte[3]);
-        assertHas(restoreFile(1, time), full.getFileName().toString(), "--to-index 40.");
+        assertHas(restoreFile(1, "--to-time=2026-01-31T09:00:43Z"), full.getFileName().toString(),
+                "--to-index 40.");
     }
 
     /// The recorded times do not advance while the clock of a new leader is behind.
@@ -416,14 +415,13 @@ class BackupProgramTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"GAP, 1, --history b --to-index 50.",
-        "RESTORED, 0, the backup has nothing between"})
-    void aTimeInAGapIsRefusedButOneBeforeARestoreIsNot(HistoryLineage.Kind kind, int code,
-            String text) throws IOException {
+    @CsvSource({"GAP, --history b --to-index 50.", "RESTORED, the backup ends at"})
+    void aTimeBetweenTwoHistoriesIsRefused(HistoryLineage.Kind kind, String text)
+            throws IOException {
         var notes = new WriterNotes(new HistoryLineage(kind, "a", 40, BEGIN_MS),
                 Optional.empty(), 0, 0);
         new HistoryFixture(history.directory(), "b", BEGIN_MS, notes).writeSnapshot(50);
-        assertHas(restoreFile(code, "--to-time=2026-01-31T09:00:45Z"), text,
+        assertHas(restoreFile(1, "--to-time=2026-01-31T09:00:45Z"), text,
                 "--history a --to-index 40");
     }
 
@@ -678,7 +676,7 @@ class BackupProgramTest {
         assertHas(restoreFile(128, "--data-dir", temp.resolve("data").toString()), "either");
     }
 
-    private static final class Engines implements Providers, StorageProvider {
+    static final class Engines implements Providers, StorageProvider {
 
         @Override
         public StorageProvider storage(String engine, PluginConfig plugins) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
@@ -142,6 +143,21 @@ record HistoryFixture(
                     fingerprint(first - 1), entries(first, last)));
         }
         return directory.resolve(piece.name());
+    }
+
+    /// Writes a piece of the log that follows the put at an index, without changes of keys.
+    void writeAfter(long index, List<InternalRaftRequest.Builder> commands) throws IOException {
+        List<EncodedEntry> entries = IntStream.range(0, commands.size()).mapToObj(i ->
+                EncodedEntry.of(index + 1 + i, 1, 0, commands.get(i).build().toByteArray()))
+                .toList();
+        BackupMoment before = moment(index);
+        var end = new BackupMoment(index + entries.size(), before.revision(), before.timeMs() + 1);
+        var piece = new BackupPiece(id, BackupPiece.Kind.FIRST_LOG_OF_HOUR, index + 1, end.index(),
+                end.revision(), end.timeMs(), LogFingerprint.after(fingerprint(index), entries));
+        try (BackupTarget target = target()) {
+            new BackupArchive(target).writeLog(new LogPiece(piece, origin(), List.of(before, end),
+                    fingerprint(index), entries));
+        }
     }
 
     private BackupTarget target() {

@@ -21,7 +21,13 @@ import kv.api.spi.client.ClientProvider;
 import kv.api.spi.storage.StorageProvider;
 import kv.daemon.ToolFixtures;
 import kv.daemon.init.InitCommand;
+import kv.member.backup.archive.HistoryLineage;
+import kv.member.backup.archive.WriterNotes;
 import kv.member.config.PluginConfig;
+import kv.member.offline.StoppedMemberState;
+import kv.store.file.DiskFiles;
+import kv.store.wal.SalvagedLog;
+import kv.store.wal.WalDirectory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,7 +107,12 @@ class RestoreFromConfigTest implements Providers {
         Path backup = temp.resolve("backup");
         String[] command = initRestoreCommand();
         String first = restore(0, "backup", command);
-        new HistoryFixture(backup, "b", Instant.now().toEpochMilli()).writeSnapshot(9);
+        long cluster = StoppedMemberState.ids(SalvagedLog.read(WalDirectory.of(
+                DiskFiles.INSTANCE, temp.resolve("wal")))).orElseThrow().getClusterID();
+        long nowMs = Instant.now().toEpochMilli();
+        var lineage = new HistoryLineage(HistoryLineage.Kind.RESTORED, "a", 5, nowMs);
+        new HistoryFixture(backup, "b", nowMs, new WriterNotes(lineage, Optional.empty(), 0, 0),
+                cluster, 1).writeSnapshot(9);
         Files.move(temp.resolve("data"), temp.resolve("first-data"));
         Files.move(temp.resolve("wal"), temp.resolve("first-wal"));
 

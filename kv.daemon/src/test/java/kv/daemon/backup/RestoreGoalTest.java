@@ -39,7 +39,7 @@ class RestoreGoalTest {
         the time of the first moment | a S5 L6-10 | time 5 | a from 5 to 10
         the time of the last moment | a S5 L6-10 | time 10 | a from 5 to 10
         before all | a S5 L6-10 | time 4 | ! does not have the time
-        after all | a S5 L6-10 | time 11 | a from 5 to 10 warning
+        after all | a S5 L6-10 | time 11 | ! the backup ends at
         another was still written | a S5 L6-21; b S20 L21-30 | end | ! several histories
         an earlier one went on | a S5 L6-30; b S10 | end | ! several histories
         another had just ended | a S5 L6-20; b S20 L21-30 | end | b from 20 to 30
@@ -71,11 +71,11 @@ class RestoreGoalTest {
         | ! does not continue
         # A time between two histories
         writes are missing | a S5 L6-10; b GAP:a:10 S20 | time 15 | ! or --history b --to-index 20
-        another cluster follows | a S5 L6-10; b FOUNDED S20 | time 15 | a from 5 to 10 warning
+        another cluster follows | a S5 L6-10; b FOUNDED S20 | time 15 | ! the backup ends at
         the end of the first | a S5 L6-10; b GAP:a:10 S20 | time 10 | a from 5 to 10
         the start of the second | a S5 L6-10; b GAP:a:10 S20 | time 20 | b from 20 to 20
-        no writes are missing | a S5 L6-10; b GAP:a:10 t100 S10 | time 50 | a from 5 to 10 warning
-        the second is restored | a S5 L6-10; b RESTORED:a:10 S20 | time 15 | a from 5 to 10 warning
+        no writes are missing | a S5 L6-10; b GAP:a:10 t100 S10 | time 50 | a from 5 to 10
+        the second is restored | a S5 L6-10; b RESTORED:a:10 S20 | time 15 | ! the backup ends at
         the second has no snapshot | a S5 L6-10; b GAP:a:10 L21-20 | time 15 \
         | ! or a later moment
         a second gap follows | a S5 L6-10; b GAP:a:10 L21-20; c GAP:b:20 S30 | time 15 \
@@ -84,9 +84,9 @@ class RestoreGoalTest {
         the middle is unreadable | a S5 L6-10; b GAP:a:10 damaged L21-20; c GAP:b:20 S30 \
         | time 15 | ! has a gap between
         only the second gap has writes | a S5 L6-10; b GAP:a:10 t10 L11-10; c GAP:b:10 S30 \
-        | time 15 | a from 5 to 10 warning
+        | time 15 | a from 5 to 10
         the second is earlier | a t100 S5 L6-30; b GAP:a:10 r100 S10 | time 200 \
-        | a from 5 to 30 warning
+        | ! the backup ends at
         # A history without a snapshot
         the only one | a L6-10 | end | ! Next: see kvd backup list.
         all of several | a L6-10; b t100 L6-10 | end | ! and choose with --history
@@ -148,10 +148,9 @@ class RestoreGoalTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a r100 S5; b t100 S5, time 200, true", "a r100 S5; b t100 S5, time 105, false",
-        "a S5; b RESTORED:a:5 r100 t300 S5, time 200, false",
+    @CsvSource({"a r100 S5; b t100 S5, end, true", "a r100 S5; b t100 S5, time 105, false",
         "a r200 S5; b r100 S5, revision 105, false"})
-    void aTimeAfterTheEndWarnsOfAHigherRevisionUpToThatTime(
+    void theEndWarnsOfAHigherRevision(
             String histories, String goal, boolean warns) throws IOException {
         find(SketchedBackup.of(histories), goal);
         assertEquals(warns, err.toString(UTF_8).contains("has a higher revision"));

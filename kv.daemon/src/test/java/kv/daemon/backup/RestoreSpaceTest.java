@@ -157,12 +157,14 @@ class RestoreSpaceTest implements Providers {
         writeSnapshot(1, EngineSize.UNKNOWN);
         writeLog(6, EngineSize.UNKNOWN);
         String flag = "--storage-engine=" + engine;
-        restore(0, dataDirectory(), flag);
+        restore(0, dataDirectory(), flag, "--bump-revision=1000000000",
+                "--initial-cluster-token=etcd-cluster");
         Path file = disk.resolve("file.db");
         restore(0, "--snapshot-file=" + file, flag, "--bump-revision=1000000000");
         var quiet = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
         assertEquals(0, new SnapshotProgram(this, quiet, quiet).run(List.of(
-                "restore", file.toString(), "--data-dir=" + disk.resolve("other"), flag)));
+                "restore", file.toString(), "--data-dir=" + disk.resolve("other"), flag,
+                "--bump-revision=0")));
         assertEquals(rows("other", engine), rows("data", engine));
     }
 

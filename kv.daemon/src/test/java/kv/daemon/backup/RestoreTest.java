@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,9 @@ import kv.daemon.ToolFixtures;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ConfChanges;
 import kv.member.consensus.RecoveredLog;
+import kv.member.offline.EngineReplay;
+import kv.member.restore.PendingBump;
+import kv.member.restore.RevisionBump;
 import kv.raft.model.ConfChange;
 import kv.raft.model.EntryKind;
 import kv.server.flags.Flags;
@@ -144,7 +148,8 @@ class RestoreTest {
         WalDirectory log =
                 WalDirectory.of(DiskFiles.INSTANCE, directory.resolve("member/wal"));
         try (StorageEngine engine = open(directory)) {
-            RecoveredLog.open(log, engine, THREE).forced(THREE).wal().close();
+            RecoveredLog.open(log, engine, THREE).forced(THREE, _ -> Optional.empty())
+                    .wal().close();
             RecoveredLog found = RecoveredLog.open(log, engine, THREE);
             found.wal().close();
             List<ConfChange> changes = found.found().entries().stream()
@@ -237,6 +242,43 @@ class RestoreTest {
             StoreRefusal refusal = assertThrows(StoreRefusal.class,
                     () -> RecoveredLog.open(log, empty, THREE));
             assertTrue(refusal.getMessage().contains("engine is empty"), refusal.getMessage());
+        }
+    }
+
+    /// The second bump finds the row without a key that the first has written.
+    @Test
+    void theFirstLeadersBumpGivesTheRowsOfAnExplicitOne() throws IOException {
+        Path file = unpack("snapshots/v3.7.1-tombstones");
+        for (int round = 1; round <= 2; round++) {
+            long nowMs = Instant.parse("2027-01-01T00:00:00Z").toEpochMilli() + round;
+            long target = RevisionBump.target(0, nowMs);
+            KvHash expected = hashAfter(restore(file, target - Restore.revisionOf(file)), 0);
+            DiskFiles.INSTANCE.deleteTree(temp.resolve("data"));
+
+            Path directory = restore(file, Restore.PENDING_BUMP);
+            assertEquals(expected, hashAfter(directory, nowMs));
+            assertEquals(target, expected.compactRevision());
+            try (StorageEngine engine = open(directory)) {
+                SnapshotWriter.write(engine, file, System.err);
+            }
+            DiskFiles.INSTANCE.deleteTree(directory);
+        }
+    }
+
+    /// Applies the log of a member that is forced to go on alone, and finishes its compaction.
+    private static KvHash hashAfter(Path directory, long nowMs) {
+        try (StorageEngine engine = open(directory)) {
+            RecoveredLog found = RecoveredLog.open(log(directory), engine, THREE);
+            MvccOptions options = MvccOptions.defaults();
+            var bump = new PendingBump(found.applied(), found.confState(),
+                    MvccStore.open(engine, options, Headers.REVISION_ONLY), () -> nowMs);
+            RecoveredLog forced = found.forced(THREE, bump::commandAfter);
+            forced.wal().close();
+            var replay = new EngineReplay(engine, options);
+            replay.apply(forced.found().entries(), Long.MAX_VALUE);
+            replay.runPendingCompactions();
+            engine.sync();
+            return StateSnapshot.hashKv(engine, 0);
         }
     }
 

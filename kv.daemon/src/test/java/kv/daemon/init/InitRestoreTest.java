@@ -30,13 +30,14 @@ class InitRestoreTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        restore                                  | backup restore --to-time 2026-01-31T09:45:00.123Z
-        restore --to-time 2026-01-31T10:30+01:00 | backup restore --to-time 2026-01-31T09:30:00Z
-        restore --to-revision 7                  | backup restore --to-revision 7
-        restore --to-index 9 --history a;b       | backup restore --history 'a;b' --to-index 9
+        restore                                  | ""
+        restore --to-time 2026-01-31T10:30+01:00 | " --to-time 2026-01-31T09:30:00Z"
+        restore --to-revision 7                  | " --to-revision 7"
+        restore --to-index 9 --history a;b       | " --history 'a;b' --to-index 9"
         """)
     void everyCommandNamesTheSameMoment(String line, String expected) {
-        assertEquals(Collections.nCopies(3, "kvd " + expected), init.run(0, line).lines()
+        assertEquals(Collections.nCopies(3, "kvd backup restore --each-member" + expected),
+                init.run(0, line).lines()
                 .filter(printed -> printed.contains("--config-file") && !isDryRun(printed))
                 .map(printed -> printed.replaceFirst(".* -- (.*) --config-file.*", "$1"))
                 .map(remote -> remote.replace("'\\''", "'")).toList());
@@ -45,7 +46,7 @@ class InitRestoreTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         --snapshot a.db --bump-revision 5 | .db --bump-revision 5 --mark-compacted
-        --snapshot a.db --bump-revision 0 | .db
+        --snapshot a.db --bump-revision 0 | .db --bump-revision 0
         --to-index 9 --bump-revision 0    | --to-index 9 --bump-revision 0
         """)
     void everyCommandRaisesTheRevisionEqually(String flags, String expected) {
@@ -65,15 +66,15 @@ class InitRestoreTest {
     }
 
     @Test
-    void theDefaultBumpRaisesTheSnapshotsRevisionToTheClock(@TempDir Path temp) throws IOException {
+    void theDefaultBumpIsLeftToTheMembers(@TempDir Path temp) throws IOException {
         Path file = temp.resolve("saved.db");
         try (var packed = new GZIPInputStream(Files.newInputStream(
                 Path.of("../tests/golden/disk/snapshots/v3.4.23-one-key-1500-revisions.db.gz")))) {
             Files.copy(packed, file);
         }
         String printed = init.run(0, "restore --snapshot " + file);
-        long clock = 192_015_900_123L * 100;
-        assertTrue(printed.contains("--bump-revision " + (clock - 1501) + " --mark"), printed);
+        assertFalse(printed.contains("--bump-revision"), printed);
+        assertTrue(printed.contains("Locks, elections and leases return"), printed);
         assertFalse(printed.contains("Warning"));
     }
 

@@ -143,7 +143,7 @@ class RecoverCommandTest {
     @Test
     void aRevisionAheadOfTheClockIsStillRaised() {
         assertRecovers("bumped to", "--bump-revision", 1_000_000_000_000_000L);
-        assertRecovers("bumped to 1000001000000003",
+        assertRecovers("revision 1000000000000003, bumped to 10000",
                 "--from", target, "--data-dir", temp.resolve("later"));
     }
 
@@ -172,7 +172,7 @@ class RecoverCommandTest {
     @Test
     void takesTheNewerOfTheSurvivorAndTheBackup() throws IOException {
         URI backup = Files.createDirectory(temp.resolve("backup")).toUri();
-        assertRefuses("leave out --with-backup", "--with-backup", backup);
+        assertRefuses("give --without-backup", "--with-backup", backup);
         assertRefuses("needs a URL", "--with-backup");
         Path leader = temp.resolve("leader");
         List<String> keys = continueWithBackup(leader, backup);
@@ -189,6 +189,10 @@ class RecoverCommandTest {
         }
         assertRecovers("using the survivor", "--with-backup", backup, "--dry-run",
                 "--from", leader);
+        assertRefuses("has run with a backup", "--dry-run", "--from", leader);
+        assertRecovers("no obstacle", "--without-backup", "--dry-run", "--from", leader);
+        Path config = Files.writeString(temp.resolve("kvd.yml"), "backup-url: " + backup + "\n");
+        assertRecovers("using the backup", "--config-file", config, "--dry-run");
         assertRefuses("no readable history is from cluster", "--with-backup", backup, "--dry-run",
                 "--from", target);
     }

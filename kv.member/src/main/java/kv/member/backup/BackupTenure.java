@@ -71,6 +71,18 @@ final class BackupTenure {
                 && maintenance.restorability().isRestorable();
     }
 
+    /// Has the backup reach the present time, also if nothing was written lately.
+    void showIdleUntilNow() {
+        if (shipping != null) {
+            shipping.showIdleUntilNow();
+        }
+    }
+
+    /// Whether a piece that shows an idle time is yet to be stored.
+    boolean owesIdlePiece() {
+        return shipping != null && role.isActive() && shipping.needsIdlePiece();
+    }
+
     /// Whether the role has ended, and nothing is left that can be stored now.
     boolean isFinished() {
         return role.hasEnded()

@@ -113,6 +113,7 @@ public final class BackupWriter implements Loop {
         dependencies.jobs().runOnLoop(() -> {
             pendingFlush = done;
             failuresBeforeFlush = dependencies.metrics().failureCount();
+            Optional.ofNullable(tenure).ifPresent(BackupTenure::showIdleUntilNow);
         });
         return done;
     }
@@ -135,10 +136,9 @@ public final class BackupWriter implements Loop {
             }
             tenure.turn(nowNs);
         }
-        if (tenure == null || tenure.isFullyRestorable()) {
-            pendingFlush.complete(true);
-        } else if (failed) {
-            pendingFlush.complete(false);
+        boolean stored = tenure == null || tenure.isFullyRestorable();
+        if (failed || stored && (tenure == null || !tenure.owesIdlePiece())) {
+            pendingFlush.complete(stored);
         }
         return work;
     }

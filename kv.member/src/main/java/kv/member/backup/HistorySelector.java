@@ -21,6 +21,7 @@ import kv.member.backup.role.FollowerRole;
 import kv.member.backup.role.WriterRole;
 import kv.member.cluster.Membership;
 import kv.member.log.Log;
+import kv.member.restore.PendingBump;
 import kv.store.mvcc.ReadView;
 
 /// Selects the backup history that a writer continues: one whose last entry is in the writer's log.
@@ -34,8 +35,6 @@ import kv.store.mvcc.ReadView;
 final class HistorySelector {
 
     private static final Log LOG = Log.of(HistorySelector.class);
-    /// The term of the first leader of a cluster, unless the vote was split.
-    private static final long FIRST_TERM = 2;
 
     private final BackupDependencies dependencies;
     private final WriterRole role;
@@ -86,7 +85,7 @@ final class HistorySelector {
                             if (role.hasEnded()) {
                                 throw new IllegalStateException("another member writes");
                             }
-                            if (found.isEmpty() && view.term() > FIRST_TERM
+                            if (found.isEmpty() && view.term() > firstTerm(view)
                                     && view.revision() > 1) {
                                 rejectionReasons.add(
                                         "there is none, although the cluster is not new; unless the"
@@ -99,6 +98,12 @@ final class HistorySelector {
                         }))
                 .thenCompose(chosen -> isFollower() && !chosen.provisional()
                         ? deleteRivalsOf(chosen) : completedFuture(chosen));
+    }
+
+    /// The term of a cluster's first leader, unless the vote was split. A compacted history may be
+    /// that of a restore, whose log begins one term later.
+    private static long firstTerm(ReadView view) {
+        return view.compactRevision() > 0 ? PendingBump.LOG_TERM + 1 : 2;
     }
 
     private boolean isFollower() {

@@ -27,6 +27,8 @@ final class LogShipping {
     private boolean shipsWithoutDelay = true;
     private long nextPieceNs;
     private long awaitedIndex;
+    /// When the next piece without entries is due, by the time of the moments.
+    private IdleSchedule idle;
     private CompletableFuture<Void> awaitedStored = CompletableFuture.completedFuture(null);
 
     LogShipping(BackupDependencies dependencies, HistoryEnd end, HistoryNotes notes,
@@ -36,6 +38,7 @@ final class LogShipping {
         this.end = end;
         this.moments = moments;
         this.retries = retries;
+        idle = new IdleSchedule(dependencies.nowMs(), 0);
     }
 
     HistoryEnd end() {
@@ -61,6 +64,11 @@ final class LogShipping {
     /// Has the next piece stored without waiting for the usual interval.
     void makeNextPieceDue() {
         shipsWithoutDelay = true;
+    }
+
+    /// Has the backup show that the cluster was idle up to now, if it was.
+    void showIdleUntilNow() {
+        idle = new IdleSchedule(idle.sinceMs(), moments.completeUntilMs());
     }
 
     /// Completes when the entries up to an index are stored, and fails if a piece fails.
@@ -89,9 +97,8 @@ final class LogShipping {
         } else if (last > end.index()
                 && (shipsWithoutDelay || nowNs - nextPieceNs >= 0 || !awaitedStored.isDone())) {
             shipsWithoutDelay = false;
-            // The rest of the allowed lag is left for storing the piece, or for an election.
-            nextPieceNs = nowNs + TimeUnit.MILLISECONDS.toNanos(
-                    dependencies.settings().config().maxLagMs() * 2 / 5);
+            nextPieceNs = nowNs + TimeUnit.MILLISECONDS.toNanos(intervalMs());
+            idle = new IdleSchedule(dependencies.nowMs(), idle.demandedMs());
             ship(dependencies.log()
                     .read(end.index() + 1, last, dependencies.settings().maxPieceBytes())
                     .thenApply(entries -> piece(entries, last)));
@@ -100,10 +107,17 @@ final class LogShipping {
         }
     }
 
-    /// Whether an empty piece is due. An idle cluster stores one each hour, which tests the target
-    /// and shows other writers that the history is in use.
-    private boolean needsIdlePiece() {
-        return moments.completeUntilMs() / BackupPiece.HOUR_MS > end.epochHour()
+    /// The rest of the allowed lag is left for storing the piece, or for an election.
+    private long intervalMs() {
+        return dependencies.settings().config().maxLagMs() * 2 / 5;
+    }
+
+    /// Whether an empty piece is due. An idle cluster stores at least one each hour, which tests
+    /// the target and shows other writers that the history is in use.
+    boolean needsIdlePiece() {
+        long untilMs = moments.completeUntilMs();
+        return (untilMs / BackupPiece.HOUR_MS > end.epochHour()
+                || idle.isDue(end.moment().timeMs(), untilMs, intervalMs()))
                 && dependencies.source().view().appliedIndex() == end.moment().index();
     }
 

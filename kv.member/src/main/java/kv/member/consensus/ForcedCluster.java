@@ -3,7 +3,10 @@ package kv.member.consensus;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ConfChanges;
 import kv.member.log.Log;
@@ -34,16 +37,22 @@ final class ForcedCluster {
     /// Makes this member the only one.
     ///
     /// @param founding contains this member's peer URLs, in case its log does not
-    static RecoveredLog force(RecoveredLog found, ClusterBootstrap founding) {
+    /// @param firstCommand what a leader would append first, by the index at which the log ends
+    static RecoveredLog force(RecoveredLog found, ClusterBootstrap founding,
+            LongFunction<Optional<InternalRaftRequest>> firstCommand) {
         WalState state = found.found().state();
         List<EncodedEntry> entries = new ArrayList<>(kept(found));
         long last = Math.max(found.found().lastLeftOnDisk(),
                 entries.isEmpty() ? found.applied().index() : entries.getLast().index());
-        List<EncodedEntry> changes = changes(found, founding, entries, last);
+        List<EncodedEntry> changes = new ArrayList<>();
+        firstCommand.apply(last).ifPresent(command -> changes.add(EncodedEntry.of(
+                last + 1, state.term(), EntryKind.NORMAL.ordinal(), command.toByteArray())));
+        List<EncodedEntry> removals = changes(found, founding, entries, last + changes.size());
+        changes.addAll(removals);
         LOG.warn("forcing restart member; entries that only other members had are lost",
                 "local-member-id", Long.toHexString(found.memberId()),
                 "wal-commit-index", state.commit(), "commit-index", last + changes.size(),
-                "removed-members", changes.size());
+                "removed-members", removals.size());
         LOG.warn("the revisions of lost writes will be issued again, so running watches can miss"
                 + " changes without an error", "next-step", "restart all clients that watch, such"
                         + " as kube-apiserver; or stop this member and use kvd recover");

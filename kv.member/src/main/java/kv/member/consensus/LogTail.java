@@ -2,10 +2,15 @@ package kv.member.consensus;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.member.consensus.command.CommandPayload;
 import kv.raft.model.Entry;
 import kv.raft.model.InvariantError;
 import kv.raft.model.LogStorage;
+import kv.raft.model.Payload;
 import kv.raft.model.SnapshotMeta;
 import kv.store.wal.WalPosition;
 
@@ -36,10 +41,11 @@ public final class LogTail implements LogStorage {
     private final LoadedEntries loaded;
     private long applied;
     private Limits limits;
-    private LongSupplier withheld = () -> 0;
+    private LongFunction<Optional<InternalRaftRequest>> firstCommand = index -> Optional.empty();
 
-    /// The sizes above which applied entries, and committed ones, leave memory.
-    private record Limits(long appliedBytes, long backlogBytes) {
+    /// The sizes above which applied entries, and committed ones, leave memory, and the index up
+    /// to which no entry is sent.
+    private record Limits(long appliedBytes, long backlogBytes, LongSupplier withheld) {
     }
 
     /// Creates the log of a starting member.
@@ -51,7 +57,7 @@ public final class LogTail implements LogStorage {
     public LogTail(
             InitialState initial, SnapshotMeta base, List<Entry> entries, long limitBytes) {
         this.initial = initial;
-        this.limits = new Limits(limitBytes, Long.MAX_VALUE);
+        this.limits = new Limits(limitBytes, Long.MAX_VALUE, () -> 0);
         this.terms = new TermRuns(base.index(), base.term());
         this.floor = base.index() + 1;
         this.snapshot = base;
@@ -206,12 +212,22 @@ public final class LogTail implements LogStorage {
     /// Hides the entries up to an index from the Raft core as soon as they are applied, so that it
     /// sends a snapshot in their place. They stay in the segments.
     public void withhold(LongSupplier lastIndex) {
-        withheld = lastIndex;
+        limits = new Limits(limits.appliedBytes(), limits.backlogBytes(), lastIndex);
         dropWithheld();
     }
 
+    /// Sets the command with which a leader begins its term, by the index at which its log ends.
+    public void beginTermsWith(LongFunction<Optional<InternalRaftRequest>> command) {
+        firstCommand = command;
+    }
+
+    @Override
+    public Payload firstPayloadAfter(long lastIndex) {
+        return firstCommand.apply(lastIndex).<Payload>map(CommandPayload::of).orElse(Payload.EMPTY);
+    }
+
     private void dropWithheld() {
-        long last = withheld.getAsLong();
+        long last = limits.withheld().getAsLong();
         if (last > terms.base() && last <= applied) {
             // The sender of a snapshot takes the configuration from the state.
             compact(new SnapshotMeta(last, term(last), snapshot.confState()));
@@ -220,7 +236,7 @@ public final class LogTail implements LogStorage {
 
     /// Sets the size above which [#committed] removes entries. There is no limit by default.
     public void limitBacklog(long bytes) {
-        limits = new Limits(limits.appliedBytes(), bytes);
+        limits = new Limits(limits.appliedBytes(), bytes, limits.withheld());
     }
 
     /// Removes committed entries from memory while too many wait to be applied. They are read from

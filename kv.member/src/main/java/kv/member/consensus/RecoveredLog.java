@@ -8,13 +8,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.Metadata;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ConfChanges;
 import kv.member.cluster.ConfStates;
+import kv.member.restore.PendingBump;
 import kv.raft.model.ConfChange;
 import kv.raft.model.ConfState;
 import kv.raft.model.EntryKind;
@@ -96,8 +99,10 @@ public record RecoveredLog(
     /// Changes the log so that the member restarts as a cluster of its own.
     ///
     /// @param bootstrap contains this member's peer URLs, in case its log does not
-    public RecoveredLog forced(ClusterBootstrap bootstrap) {
-        return ForcedCluster.force(this, bootstrap);
+    /// @param firstCommand see [LogTail#beginTermsWith]
+    public RecoveredLog forced(ClusterBootstrap bootstrap,
+            LongFunction<Optional<InternalRaftRequest>> firstCommand) {
+        return ForcedCluster.force(this, bootstrap, firstCommand);
     }
 
     /// Creates the log in the form in which the Raft core reads it.
@@ -156,10 +161,16 @@ public record RecoveredLog(
     /// Whether the engine has data although no leader was ever elected, as after a restore by any
     /// tool.
     public boolean looksRestored() {
-        return looksRestored(applied, found.state().term());
+        return looksRestored(applied, found.state().term())
+                || awaitsBump() && found.state().term() == PendingBump.LOG_TERM;
     }
 
-    /// See [#looksRestored()].
+    /// Whether the engine has restored data whose revision the first leader is yet to raise.
+    public boolean awaitsBump() {
+        return PendingBump.isAt(applied, confState);
+    }
+
+    /// See [#looksRestored()]; for the data of etcd.
     public static boolean looksRestored(WalPosition applied, long currentTerm) {
         return applied.index() > 0 && currentTerm <= FOUNDING_TERM;
     }
@@ -206,7 +217,8 @@ public record RecoveredLog(
         }
     }
 
-    private static ConfState confState(StorageEngine engine) {
+    /// The membership at the newest entry in an engine.
+    public static ConfState confState(StorageEngine engine) {
         byte[] row = engine.get(Table.META, MetaRows.key(MetaRows.CONF_STATE));
         Optional<ConfStateRow> stored = Optional.ofNullable(row).map(ConfStateRow::decode);
         return stored.map(ConfStates::of).orElse(ConfState.EMPTY);

@@ -13,6 +13,7 @@ import kv.api.spi.storage.StorageOptions;
 import kv.api.spi.storage.StorageProvider;
 import kv.member.consensus.RecoveredLog;
 import kv.member.log.Log;
+import kv.member.restore.PendingBump;
 import kv.store.file.BrokenStore;
 import kv.store.file.DataDirectory;
 import kv.store.file.FileAccess;
@@ -129,8 +130,10 @@ public final class DirectoryEngines implements Engines, AutoCloseable {
             return;
         }
         WalPosition applied = RecoveredLog.appliedTo(current);
-        // The first election ends term 1, so neither the engine nor its own log has run yet.
-        if (applied.term() == 1 && SalvagedLog.read(own).lastPosition().index() <= applied.index()
+        // Neither the engine nor its own log has got beyond the restore.
+        boolean restored =
+                applied.term() == 1 || PendingBump.isAt(applied, RecoveredLog.confState(current));
+        if (restored && SalvagedLog.read(own).lastPosition().index() <= applied.index()
                 && SalvagedLog.read(log).lastPosition().index() > applied.index()) {
             throw new StoreRefusal(log.path(), "is not the log of the restored member",
                     "move it away, and move " + own.path() + " to its place. Only if it began as"

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import kv.api.pb.etcdserverpb.Metadata;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ConfChanges;
@@ -60,7 +61,7 @@ class ForcedClusterTest {
 
     /// Returns the members that are removed in the log of the forced cluster.
     private List<Long> removedAfterForce() {
-        open().forced(THREE).wal().close();
+        open().forced(THREE, index -> Optional.empty()).wal().close();
         RecoveredLog log = open();
         log.wal().close();
         assertEquals(log.wal().lastIndex(), log.found().state().commit());
@@ -88,7 +89,7 @@ class ForcedClusterTest {
         wal.sync();
         wal.close();
 
-        RecoveredLog forced = open().forced(THREE);
+        RecoveredLog forced = open().forced(THREE, index -> Optional.empty());
         forced.wal().close();
         Membership members = Membership.EMPTY;
         for (EncodedEntry entry : forced.found().entries()) {

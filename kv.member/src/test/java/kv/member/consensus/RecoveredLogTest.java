@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.StorageEngine;
@@ -206,7 +207,8 @@ class RecoveredLogTest {
     /// Forces a new cluster, and returns the changes that a restart finds after an index.
     private List<String> forceAfter(long index) {
         RecoveredLog forced =
-                RecoveredLog.open(directory(), engine, founding(1), 1).forced(founding(1));
+                RecoveredLog.open(directory(), engine, founding(1), 1)
+                        .forced(founding(1), last -> Optional.empty());
         forced.wal().close();
         WalContents found = open(1).found();
         assertEquals(found.last().index(), found.state().commit());

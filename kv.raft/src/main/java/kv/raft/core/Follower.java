@@ -60,7 +60,7 @@ final class Follower implements Role {
             if (!commits || !message.entries().isEmpty() || prevIndex != acknowledged) {
                 acknowledge(message.from(), message.lastIndex());
             }
-        } else if (prevIndex == log.commit() && message.prev().term() != 0) {
+        } else if (prevIndex == log.commit() && message.prev().term() != 0 && !isOnlyFounded()) {
             // Every leader has all committed entries. A rejection would only repeat this append.
             throw new InvariantError("the leader's entry " + prevIndex + " has the term "
                     + message.prev().term() + ", but this member has committed another one. The"
@@ -71,6 +71,12 @@ final class Follower implements Role {
             raft.output().sendAfterPersist(AppendResponse.reject(
                     message.from(), raft.id(), raft.term(), prevIndex, hint));
         }
+    }
+
+    /// Whether no more is committed than one entry for each founder. No leader has written these,
+    /// so the logs of separately restored members may differ there; a snapshot replaces them.
+    private boolean isOnlyFounded() {
+        return raft.log().commit() == raft.membership().voters().size();
     }
 
     @Override

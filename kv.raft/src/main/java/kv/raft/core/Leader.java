@@ -60,15 +60,15 @@ final class Leader implements Role {
         this.uncommitted = new Uncommitted(raft.config().limits().uncommittedBytes());
     }
 
-    /// Begins the term with an empty entry: only an entry of its own term lets a leader commit the
-    /// earlier ones (Raft §8).
+    /// Begins the term with an entry, usually an empty one: only an entry of its own term lets a
+    /// leader commit the earlier ones (Raft §8).
     void begin() {
         tracker.follow(raft.membership(), log.lastIndex() + 1);
         tracker.forEach(progress -> progress.recentActive(progress.id() == raft.id()));
         findOwnProgress();
         lastConfIndex = log.lastIndex();
         if (tracker.isVoter(raft.id())) {
-            append(EntryKind.NORMAL, Payload.EMPTY);
+            append(EntryKind.NORMAL, log.firstPayload());
         } else {
             beginStepDown();
         }

@@ -9,6 +9,7 @@ import kv.raft.model.LogStorage.Compacted;
 import kv.raft.model.LogStorage.Loaded;
 import kv.raft.model.LogStorage.NotLoaded;
 import kv.raft.model.LogStorage.Slice;
+import kv.raft.model.Payload;
 import kv.raft.model.SnapshotMeta;
 
 /// The complete log: the durable entries in [LogStorage], followed by those that are not yet
@@ -52,6 +53,11 @@ final class RaftLog {
 
     long lastIndex() {
         return unstable.lastIndex();
+    }
+
+    /// The content of the entry with which a leader begins its term.
+    Payload firstPayload() {
+        return storage.firstPayloadAfter(lastIndex());
     }
 
     /// Index of the newest log entry that is durable on this member.

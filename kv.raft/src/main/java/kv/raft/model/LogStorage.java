@@ -40,6 +40,11 @@ public interface LogStorage {
     /// asks again later. Its index is at least `firstIndex() - 1`.
     SnapshotMeta snapshot();
 
+    /// The content of the entry with which a leader begins its term, if its log ends at this index.
+    default Payload firstPayloadAfter(long lastIndex) {
+        return Payload.EMPTY;
+    }
+
     /// What a new node reads from the storage at start.
     record InitialState(HardState hardState, ConfState confState) {}
 

@@ -101,6 +101,17 @@ final class Changes {
         add(new Hit(key, main, subs, version, create, lease, row.length(), checksum), found);
     }
 
+    /// Makes the changes of this entry those of a later revision, and writes the row without a key
+    /// with which etcdutl raises the revision. A batch has no gaps, so no key may have changed since
+    /// the state was loaded.
+    void skipTo(long revision) {
+        main = revision;
+        byte[] noKey = new byte[0];
+        write(noKey, KeyValueCodec.Stamp.TOMBSTONE, ByteString.EMPTY, false);
+        add(new Hit(noKey, main, subs, 1, 0, 0), null);
+        state.revision = revision;
+    }
+
     /// Deletes the keys of a range. They are looked up a few at a time, because a cursor is not
     /// valid after a change of the index.
     ///

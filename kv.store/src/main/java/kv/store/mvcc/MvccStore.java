@@ -42,9 +42,9 @@ import kv.store.watch.WatchFeed;
 /// runs [EngineCommitter#doWork]; every other thread reads [#view()]. While `compactionFirst()` is
 /// true, no entry that adds data may be applied.
 ///
-/// Invariants: the revisions of changes have no gaps; a published view never changes; the engine
-/// contains exactly the effects of the entries up to its consistent index, apart from an
-/// [kv.store.rows.UnfinishedRevision].
+/// Invariants: the revisions of changes have no gaps, except at [WriteTxn#bumpRevision]; a
+/// published view never changes; the engine contains exactly the effects of the entries up to its
+/// consistent index, apart from an [kv.store.rows.UnfinishedRevision].
 public final class MvccStore {
 
     private final MvccOptions options;

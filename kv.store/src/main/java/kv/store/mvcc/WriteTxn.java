@@ -1,8 +1,11 @@
 package kv.store.mvcc;
 
+import com.google.protobuf.ByteString;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -29,6 +32,7 @@ import kv.store.range.Interval;
 import kv.store.range.KeyReads;
 import kv.store.range.Pins;
 import kv.store.range.ReadBudget;
+import kv.store.schema.BumpMarker;
 import kv.store.schema.ConfStateRow;
 import kv.store.schema.LeaseRow;
 import kv.store.schema.MetaRows;
@@ -43,6 +47,9 @@ public final class WriteTxn {
 
     /// Size above which previous pairs are read after the deletion.
     public static final long LARGE_BYTES = 1 << 20;
+
+    private static final Interval PLUGIN_KEYS =
+            Interval.of(ByteString.copyFromUtf8("_kvd/"), ByteString.copyFromUtf8("_kvd0"));
 
     private final StoreState state;
     private final Compactor compactor;
@@ -208,6 +215,20 @@ public final class WriteTxn {
         CompactionResponse response = CompactionResponse.newBuilder()
                 .setHeader(headers.at(changes.revision())).build();
         return new Compaction(response, finished);
+    }
+
+    /// Raises the revision of restored data, tells the plugins, and compacts the history. Only
+    /// for the first entry after a restore.
+    public void bumpRevision(long revision) {
+        // The live keys count, because members finish an earlier compaction at different times.
+        var markers = new TreeSet<byte[]>(Arrays::compareUnsigned);
+        changes.reads().allMatch(PLUGIN_KEYS, hit -> {
+            BumpMarker.of(hit.key()).ifPresent(markers::add);
+            return true;
+        });
+        changes.skipTo(Math.max(revision, changes.revision() + 1));
+        markers.forEach(marker -> changes.put(marker, changes.find(marker), ByteString.EMPTY, 0));
+        compact(changes.revision());
     }
 
     /// An accepted compaction.

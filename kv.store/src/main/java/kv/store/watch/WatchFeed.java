@@ -146,7 +146,7 @@ public final class WatchFeed {
 
     private void encode(KeyReads state) {
         if (!state.rows().pendingSince(published + 1)) {
-            ring.skipTo(state.revision()); // a revision was committed in parts
+            ring.skipTo(state.revision()); // a revision was committed in parts, or was bumped
             return;
         }
         if (ring.lastRevision() != published) {

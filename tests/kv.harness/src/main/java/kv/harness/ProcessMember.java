@@ -132,8 +132,14 @@ public final class ProcessMember implements AutoCloseable {
         switchProgram(etcd);
     }
 
-    /// Creates the data directory from a snapshot.
+    /// Creates the data directory from a snapshot, with its revision and its key history.
     public ProcessMember restore(Path snapshot, Object... options) throws IOException {
+        return restoreWith(snapshot, program.isKvd() ? List.of("--bump-revision=0") : List.of(),
+                List.of(options));
+    }
+
+    /// Creates the data directory from a snapshot, with only these options.
+    public ProcessMember restoreWith(Path snapshot, Object... options) throws IOException {
         program.restoreCommand().with(snapshot, identityFlags()).succeed(options);
         return this;
     }

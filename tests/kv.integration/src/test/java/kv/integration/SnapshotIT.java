@@ -51,7 +51,7 @@ class SnapshotIT {
             client.succeed("snapshot", "save", fromEtcd);
         }
 
-        kvd("restore", fromEtcd, "--data-dir", temp.resolve("second"));
+        kvd("restore", fromEtcd, "--data-dir", temp.resolve("second"), "--bump-revision=0");
         try (ProcessMember kvd = ProcessMember.kvd(temp.resolve("second")).start()) {
             ExternalCommand client = kvd.etcdctl();
             assertEquals(hash, hash(client));

@@ -94,7 +94,7 @@ public final class ConfigFileOption {
         if (!isGiven("--initial-cluster") || !isGiven(TOKEN)) {
             throw refusal("a restore never takes the members or the token from " + file.get());
         }
-        if (formerToken.equals(flag(TOKEN).getValue())) {
+        if (Optional.of(formerToken).equals(flag(TOKEN).getValue())) {
             throw refusal(TOKEN + " is that of the former cluster in " + file.get());
         }
     }

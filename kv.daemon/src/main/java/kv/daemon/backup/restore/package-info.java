@@ -5,8 +5,9 @@
 /// the free disk space.
 ///
 /// During a restore, [InvalidRowPolicy] refuses, repairs or keeps invalid rows, and [RepairedRows]
-/// shows a state without them. [RevisionBump] takes the size of the revision bump from the clock,
-/// and [BumpMarkers] let plugins notice the bump.
+/// shows a state without them. [BumpMarkers] let plugins notice a revision bump, and
+/// [LaterAccess] finds the access that an earlier moment would grant again. [RestoreNotices] are
+/// printed afterwards.
 ///
 /// Not here: the commands and the steps that write (kv.daemon.backup), and which rows are valid
 /// (kv.store.schema).

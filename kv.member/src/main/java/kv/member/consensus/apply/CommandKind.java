@@ -13,6 +13,7 @@ import kv.member.cluster.ClusterVersions;
 import kv.member.cluster.version.ApplyRules;
 import kv.member.consensus.command.V2Request;
 import kv.member.log.RequestText;
+import kv.member.restore.RevisionBump;
 import kv.raft.model.InvariantError;
 import kv.store.schema.ClusterRows;
 
@@ -123,6 +124,14 @@ enum CommandKind {
     AUTH_USER_LIST(InternalRaftRequest::hasAuthUserList),
     AUTH_ROLE_GET(InternalRaftRequest::hasAuthRoleGet),
     AUTH_ROLE_LIST(InternalRaftRequest::hasAuthRoleList),
+
+    /// kvd's own command, which no field of etcd carries.
+    REVISION_BUMP(command -> RevisionBump.revisionIn(command) > 0, AlarmPolicy.HARMLESS,
+            Permission.ANYONE,
+            (state, command) -> {
+                state.txn().bumpRevision(RevisionBump.revisionIn(command));
+                return command;
+            }),
 
     /// A command that no other row matches, from a newer version.
     UNKNOWN(command -> true, AlarmPolicy.HARMLESS, Permission.ANYONE, unsupported());

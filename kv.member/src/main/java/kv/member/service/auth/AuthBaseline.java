@@ -36,11 +36,13 @@ public record AuthBaseline(long revision, boolean hasRootRole) {
     /// @param looksRestored whether the member has data, but has seen no election. So has a founder
     ///     that has never met the others, which may have served clients for long. Data like that of
     ///     a new cluster therefore follows the rules for one
+    /// @param awaitsBump whether the revision will rise, so that even empty data will not look new
     /// @throws kv.member.config.RefusedStart if the password is needed, and its file is unusable
-    public static Optional<AuthBaseline> ofRestored(
-            FileAccess files, ServerConfig config, boolean looksRestored, ReadView view) {
+    public static Optional<AuthBaseline> ofRestored(FileAccess files, ServerConfig config,
+            boolean looksRestored, boolean awaitsBump, ReadView view) {
         AuthState users = view.users();
-        boolean restored = looksRestored && (hasHadData(view) || users.revision() != NEW.revision);
+        boolean restored = looksRestored
+                && (awaitsBump || hasHadData(view) || users.revision() != NEW.revision);
         return config.auth().rootPassword().flatMap(password -> {
             Optional<AuthBaseline> due = (restored && users.userNames().isEmpty()
                     ? Optional.of(new AuthBaseline(

@@ -31,7 +31,8 @@ class CommandKindTest {
             assertEquals(field.getName(),
                     CommandKind.of(command.build()).name().toLowerCase(Locale.ROOT));
         }
-        assertEquals(Stream.of(CommandKind.values()).filter(kind -> kind != CommandKind.UNKNOWN)
+        assertEquals(Stream.of(CommandKind.values())
+                .filter(kind -> kind != CommandKind.UNKNOWN && kind != CommandKind.REVISION_BUMP)
                 .count(), commands.size());
     }
 

@@ -135,7 +135,7 @@ class RootPasswordIT {
             kvsh.succeed("snapshot", "save", folder.resolve("copy"));
             member.stop();
             member.deleteData();
-            member.restore(folder.resolve("copy")).with("--root-password-file=" + file);
+            member.restoreWith(folder.resolve("copy")).with("--root-password-file=" + file);
             assertTrue(member.runUntilExit().output().contains("needs root's password"));
 
             Files.writeString(file, PASSWORD);

@@ -31,7 +31,7 @@ class V2RestoreIT {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"recover", "snapshot", "backup", "backup to a file"})
+    @ValueSource(strings = {"recover", "snapshot", "backup", "backup to a file", "default"})
     void usesNoIndexTwice(String way) throws IOException {
         try (ProcessMember old = member("old"); ProcessMember restored = member("restored");
                 ProcessMember twin = member("twin")) {
@@ -41,7 +41,10 @@ class V2RestoreIT {
             restore(way, restored);
             restore(way, twin);
             long revision = restored.start().revision();
-            assertEquals(restored.hashKv(0), twin.start().hashKv(0));
+            twin.start();
+            if (!way.equals("default")) { // two clusters then take the clock at different times
+                assertEquals(restored.hashKv(0), twin.hashKv(0));
+            }
 
             String refusal = request(restored, "?wait=true&waitIndex=" + (lost + 1));
             assertTrue(refusal.contains("\"errorCode\":401"), refusal);
@@ -51,7 +54,8 @@ class V2RestoreIT {
             assertTrue(refusal.contains("\"errorCode\":101"), refusal);
 
             // Neither v3 writes nor restarts change the index, before or after the first v2 write.
-            for (long expected : List.of(next, next + 1)) {
+            long twinNext = next + twin.revision() - revision;
+            for (long expected : List.of(twinNext, twinNext + 1)) {
                 twin.rpc().put("other", "1");
                 twin.stop();
                 assertEquals(expected, index(request(twin.start(), "", "-XPUT", "-dvalue=new")));
@@ -76,11 +80,13 @@ class V2RestoreIT {
         String bump = "--bump-revision=1000";
         switch (way) {
             case "recover" -> KVD.succeed("recover", "--from", folder.resolve("survivor"), bump,
-                    "--name", member.name(), "--data-dir", member.directory(),
+                    "--without-backup", "--name", member.name(), "--data-dir", member.directory(),
                     "--initial-advertise-peer-urls", member.peerUrl());
-            case "snapshot" -> member.restore(folder.resolve("snapshot"), bump, "--mark-compacted");
+            case "snapshot" ->
+                    member.restoreWith(folder.resolve("snapshot"), bump, "--mark-compacted");
             case "backup" -> KVD.succeed("backup", "restore", folder.resolve("backup").toUri(),
                     bump, member.identityFlags());
+            case "default" -> member.restoreWith(folder.resolve("snapshot"));
             default -> member.restore(folder.resolve("file"));
         }
     }

@@ -10,8 +10,8 @@ import kv.simulation.backup.RestoreOperator.RestoreResult;
 import kv.simulation.backup.RestoreOperator.RestoredState;
 
 /// Checks restores of one cluster to random times. A restored state must contain no later write
-/// and, unless the command warns, every write that a leader had applied before that time. Both
-/// rules allow for the largest clock error. Confined to the simulation's thread.
+/// and every write that a leader had applied before that time. Both rules allow for the largest
+/// clock error. Confined to the simulation's thread.
 public final class RestoreTimeChecker {
 
     /// The tolerance for the time of a write. Members treat that time as known if it is accurate to
@@ -64,10 +64,7 @@ public final class RestoreTimeChecker {
                 histories.get(random.nextInt(histories.size())),
                 "--to-time", Instant.ofEpochMilli(timeMs).toString());
         outcome.state().ifPresent(state -> {
-            boolean warns =
-                    outcome.errorOutput().contains("warning: the backup has nothing between");
-            long earliest = warns ? 0
-                    : revisionAt(leaderApplyTimesMs, timeMs - maxClockErrorMs - PRECISION_MS);
+            long earliest = revisionAt(leaderApplyTimesMs, timeMs - maxClockErrorMs - PRECISION_MS);
             require(state, timeMs, earliest, revisionAt(commitTimesMs, timeMs + maxClockErrorMs));
         });
     }

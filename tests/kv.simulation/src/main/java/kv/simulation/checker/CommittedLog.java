@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.daemon.backup.Restore;
 import kv.member.cluster.ConfChanges;
 import kv.member.consensus.command.CommandPayload;
 import kv.raft.model.Entry;
@@ -35,6 +36,7 @@ public final class CommittedLog {
     private final World world;
     private final Model model;
     private final List<Row> rows = new ArrayList<>();
+    private boolean awaitsBump;
     private ByteString ignored = ByteString.EMPTY;
     private final Set<String> ignoredMembers = new HashSet<>();
 
@@ -59,28 +61,32 @@ public final class CommittedLog {
 
     /// Called when the cluster starts from a restored snapshot, whose data is in no log entry. The
     /// log starts after the entries that add the initial members, as in a new cluster.
-    public void restored(List<MemberRow> members) {
+    ///
+    /// @param bump 0, or [Restore#PENDING_BUMP]
+    public void restored(List<MemberRow> members, long bump) {
         for (int i = 0; i < RESTORED_KEYS; i++) {
             model.apply(InternalRaftRequest.newBuilder().setPut(PutRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8("k" + i))
                     .setValue(ByteString.copyFromUtf8("restored " + i))).build());
         }
-        begin(members);
+        begin(members, bump);
     }
 
     /// Called when the cluster starts from the state that an earlier one had after an entry.
     ///
-    /// @param bump what the restore adds to the revision
+    /// @param bump what the restore adds to the revision, or [Restore#PENDING_BUMP]
     public void restored(List<MemberRow> members, CommittedLog earlier, long index, long bump) {
         long revision = earlier.revisionAfter(index);
-        model.restore(earlier.model.all(revision).values(), revision + bump);
-        begin(members);
+        model.restore(earlier.model.all(revision).values(), revision + Math.max(0, bump));
+        begin(members, bump);
     }
 
-    private void begin(List<MemberRow> members) {
+    private void begin(List<MemberRow> members, long bump) {
+        awaitsBump = bump == Restore.PENDING_BUMP;
+        long term = awaitsBump ? 2 : 1;
         for (MemberRow member : members) {
-            rows.add(new Row(1, EntryKind.CONF_CHANGE.ordinal(), ConfChanges.founding(member), 1,
-                    model.revision(), model.rights().state()));
+            rows.add(new Row(term, EntryKind.CONF_CHANGE.ordinal(), ConfChanges.founding(member),
+                    term, model.revision(), model.rights().state()));
         }
     }
 
@@ -150,6 +156,7 @@ public final class CommittedLog {
 
     private void enter(Entry entry, long term) {
         byte[] content = content(entry);
+        long before = model.revision();
         if (!entry.kind().changesMembership() && content.length > 0) {
             try {
                 InternalRaftRequest command = InternalRaftRequest.parseFrom(content);
@@ -160,6 +167,10 @@ public final class CommittedLog {
                         "entry " + entry.index() + " is not a valid command", e);
             }
         }
+        require(model.revision() > before + 1 == awaitsBump, () -> "entry " + entry.index()
+                + " takes the revision from " + before + " to " + model.revision()
+                + ", but exactly the first entry after a restore must bump it");
+        awaitsBump = false;
         world.trace().mix(entry.index() * 31 + entry.term());
         rows.add(new Row(entry.term(), entry.kind().ordinal(), content, term, model.revision(),
                 model.rights().state()));

@@ -25,6 +25,9 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 /// simulation's clients send. Confined to the simulation's thread.
 public final class Model {
 
+    /// The field of the command with which the first leader raises the revision of restored data.
+    private static final int BUMP_FIELD = 107_118_100;
+
     private static final Version ABSENT = new Version(ByteString.EMPTY, null, 0, 0, 0, 0);
 
     /// Protobuf's comparator is slow for long keys that are equal.
@@ -140,6 +143,9 @@ public final class Model {
                     new TreeSet<>(keys.comparator()));
         } else if (command.hasLeaseRevoke()) {
             revoke(command.getLeaseRevoke().getID());
+        } else if (command.getUnknownFields().hasField(BUMP_FIELD)) {
+            revision = command.getUnknownFields().getField(BUMP_FIELD).getVarintList().getFirst();
+            compact(revision);
         }
         boolean fresh = true;
         for (Version change : changes.subList(before, changes.size())) {

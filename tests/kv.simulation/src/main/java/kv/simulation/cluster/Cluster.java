@@ -12,6 +12,7 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kv.api.service.Services;
+import kv.daemon.backup.Restore;
 import kv.member.InternalLimits;
 import kv.member.call.CallOrigin;
 import kv.member.cluster.ClusterBootstrap;
@@ -125,16 +126,22 @@ final class Cluster {
     }
 
     private void restore() {
-        checkers.committedLog().restored(machines.getFirst().founders());
+        checkers.committedLog().restored(machines.getFirst().founders(), restoreBump());
         Backup backup = new Backup(checkers.committedLog().model().changes());
-        machines.subList(0, settings.members()).forEach(machine -> machine.restore(backup));
+        machines.subList(0, settings.members())
+                .forEach(machine -> machine.restore(backup, restoreBump()));
+    }
+
+    /// Some restores keep the revision, and the others leave the bump to the first leader.
+    private long restoreBump() {
+        return snapshotCount % 2 == 0 ? 0 : Restore.PENDING_BUMP;
     }
 
     /// Gives a founder that has not started an empty disk, and restores this backup there.
     void restoreAgain(Machine machine, Backup backup) {
         ServerConfig config = configuration(machine.number(), founders(), "new");
         machine.provision(config, ClusterBootstrap.of(config.member().name(), config.cluster()));
-        machine.restore(backup);
+        machine.restore(backup, restoreBump());
     }
 
     /// Returns small random limits, so that new log segments, split messages, reads of old log

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import kv.daemon.backup.Restore;
 import kv.member.Member;
 import kv.member.backup.BackupMetrics;
 import kv.simulation.backup.BackupKeyFiles;
@@ -118,7 +119,8 @@ final class DisasterSimulation {
         generations.add(cluster.generation().orElseThrow());
         restored.ifPresent(state -> {
             // For a snapshot file that has never had a key, the revision bump counts from 0.
-            long bump = random.nextBoolean() && state.revision() > 1 ? REVISION_BUMP : 0;
+            long bump = random.nextBoolean() ? Restore.PENDING_BUMP
+                    : random.nextBoolean() && state.revision() > 1 ? REVISION_BUMP : 0;
             generations.getLast().log().restored(cluster.machines().getFirst().founders(),
                     state.generation().log(), state.index(), bump);
             cluster.machines().forEach(machine -> machine.restore(state, bump));

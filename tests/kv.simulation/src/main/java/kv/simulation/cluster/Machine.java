@@ -140,9 +140,9 @@ final class Machine implements NetworkHost, Clock {
     }
 
     /// Restores a backup onto the empty disk, as `kvd snapshot restore` does.
-    void restore(Backup backup) {
+    void restore(Backup backup, long bump) {
         backup.writeTo(disk, SNAPSHOT_FILE);
-        restoreFile(0);
+        restoreFile(bump);
     }
 
     /// Puts a restored moment onto the empty disk, as `kvd backup restore --data-dir` does.
