@@ -151,7 +151,7 @@ class InvalidRowsTest {
         expect(1, List.of(ROW, REPAIR), "backup", "restore", url, "--data-dir", data, "--dry-run");
         expect(1, List.of(ROW, REPAIR), "backup", "restore", url, "--data-dir", data);
         assertFalse(Files.exists(data.resolve("member")));
-        expect(0, List.of(ROW, "it is rewritten", "revision 6", "1000000000 " + REPAIR),
+        expect(0, List.of(ROW, "it is rewritten", "revision 6", "--to-index 5 " + REPAIR),
                 "backup", "restore", url, "--data-dir", data, REPAIR);
         expect(0, List.of(), "verify", data);
 

@@ -51,7 +51,7 @@ class PrintedFormsIT {
 
     private static Instant restoreTime(String text) {
         return Instant.parse(CommandLine.populateCommand(new RestoreGoalOptions(), "--to-time",
-                text).fixedFlags(Instant.MAX).getLast());
+                text).flags(Instant.MAX).getLast());
     }
 
     /// Reads a moment as the console does, and checks that kvsh finds it with and without quotes.

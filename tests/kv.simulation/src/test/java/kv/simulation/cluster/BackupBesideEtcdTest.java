@@ -140,7 +140,7 @@ class BackupBesideEtcdTest {
         cluster.runFor(5);
         assertTrue(backupOf(replica).ageMs() > TimeUnit.HOURS.toMillis(1));
         assertTrue(backupOf(replica).follower().unconfirmed());
-        assertTrue(restoreTo(timeMs).errorOutput().contains("the backup has nothing between"));
+        assertTrue(restoreTo(timeMs).errorOutput().contains("so it cannot show what was written"));
 
         cluster.cutOff(replica, false);
         cluster.putAndAwaitBackup();

@@ -93,7 +93,9 @@ class InitialAuthTest {
         byte[] hash = users(leader()).account("root").orElseThrow().passwordHash().toByteArray();
         assertEquals(1, founders.stream().filter(one ->
                 Bcrypt.matches(password(one).getBytes(StandardCharsets.UTF_8), hash)).count());
-        assertEquals(revision, revision(leader()));
+        // A restore may have bumped the revision, and compacted there.
+        long bumped = leader().running().member().state().store().view().compactRevision();
+        assertEquals(Math.max(revision, bumped), revision(leader()));
     }
 
     @Test

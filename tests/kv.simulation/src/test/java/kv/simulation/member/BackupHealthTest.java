@@ -120,7 +120,8 @@ class BackupHealthTest {
     void thePassFindsThatTheEndOfAnIdleClusterIsLost() throws Exception {
         start();
         member.advanceTime(Duration.ofMinutes(10));
-        stored.delete(newestHistory().logs().getLast().name());
+        stored.delete(newestHistory().logs().stream()
+                .filter(log -> log.firstIndex() <= log.lastIndex()).toList().getLast().name());
         member.advanceTime(HOUR.multipliedBy(13));
         assertGapRepaired();
     }

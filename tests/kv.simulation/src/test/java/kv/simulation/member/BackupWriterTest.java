@@ -227,7 +227,7 @@ class BackupWriterTest {
     @Test
     void anIdleClusterStoresOnePieceAnHourAndStaysCurrent() throws Exception {
         BackedUpMember member = start(HOUR, "--backup-snapshot-interval=1h");
-        member.advanceTime(HOUR);
+        member.advanceTime(HOUR.multipliedBy(4));
         int before = stored.objects().size();
 
         for (int i = 0; i < 6; i++) {
@@ -239,6 +239,26 @@ class BackupWriterTest {
     }
 
     @Test
+    void showsSoonAndBeforeAStopThatTheClusterWasIdle() throws Exception {
+        BackedUpMember member = start(HOUR);
+        long writtenMs = endMs();
+        member.advanceTime(Duration.ofMinutes(1));
+        member.await(() -> endMs() >= writtenMs + 48_000);
+
+        member.advanceTime(HOUR.multipliedBy(5));
+        member.advanceTime(Duration.ofSeconds(1));
+        final long shownMs = endMs();
+        var flush = member.writer.flush();
+        member.await(flush::isDone);
+        assertTrue(flush.join() && endMs() >= shownMs + 1000);
+    }
+
+    private long endMs() {
+        return stored.objects().keySet().stream().flatMap(name -> BackupPiece.parse(name).stream())
+                .mapToLong(BackupPiece::timeMs).max().orElseThrow();
+    }
+
+    @Test
     void startsAgainWhenTheTargetWasEmptied() throws Exception {
         BackedUpMember member = start(HOUR);
         member.advanceTime(Duration.ZERO);
@@ -247,7 +267,7 @@ class BackupWriterTest {
         member.await(() -> member.writer.metrics().gapCount() == 1);
         member.awaitBackup();
 
-        assertEquals(2, restore(onlyHistory()).keyCount());
+        assertEquals(2, restore(archive.histories().getLast()).keyCount());
     }
 
     /// Pieces vanish, as when they go to the mount point of a volume that is unmounted for a while.
