@@ -55,8 +55,9 @@ final class WithdrawnAccess {
             found.add(role + " was deleted");
             return;
         }
+        List<Permission> kept = later.get().getKeyPermissionList();
         for (Permission granted : earlier.getKeyPermissionList()) {
-            if (later.get().getKeyPermissionList().stream().noneMatch(now -> covers(now, granted))) {
+            if (kept.stream().noneMatch(now -> covers(now, granted))) {
                 found.add(role + " lost the permission " + granted.getPermType() + " for "
                         + quoted(granted.getKey().toStringUtf8()));
             }

@@ -102,8 +102,8 @@ final class Changes {
     }
 
     /// Makes the changes of this entry those of a later revision, and writes the row without a key
-    /// with which etcdutl raises the revision. A batch has no gaps, so no key may have changed since
-    /// the state was loaded.
+    /// with which etcdutl raises the revision. A batch has no gaps, so no key may have changed
+    /// since the state was loaded.
     void skipTo(long revision) {
         main = revision;
         byte[] noKey = new byte[0];

@@ -61,7 +61,8 @@ public record LaterAccess(HistoryAncestry backup, PrintStream err) {
             try {
                 var users = new AccessReplay(snapshot.lastIndex());
                 BoltStreamReader.open(Path.of(snapshot.name()),
-                        out -> backup.archive().readSnapshot(snapshot, out)).readRows(users::addRow);
+                        out -> backup.archive().readSnapshot(snapshot, out))
+                        .readRows(users::addRow);
                 return Optional.of(users);
             } catch (DamagedPiece damaged) {
                 err.println("warning: " + damaged.getMessage());
