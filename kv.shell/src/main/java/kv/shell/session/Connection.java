@@ -55,6 +55,8 @@ public final class Connection implements AutoCloseable {
 
     private final Function<ClientOptions, ClientSession> connect;
     private final boolean background;
+    /// What each call carries besides the token.
+    private final Map<String, String> metadata;
     private final AtomicReference<ClientCall> running = new AtomicReference<>();
     private final AtomicReference<Runnable> interrupt = new AtomicReference<>();
     private volatile ClientOptions options;
@@ -69,10 +71,12 @@ public final class Connection implements AutoCloseable {
 
     /// @param connect opens a session with a cluster
     public Connection(Function<ClientOptions, ClientSession> connect) {
-        this(connect, false);
+        this(connect, false, Map.of());
     }
 
-    private Connection(Function<ClientOptions, ClientSession> connect, boolean background) {
+    private Connection(Function<ClientOptions, ClientSession> connect, boolean background,
+            Map<String, String> metadata) {
+        this.metadata = metadata;
         this.connect = connect;
         this.background = background;
     }
@@ -80,8 +84,20 @@ public final class Connection implements AutoCloseable {
     /// Creates a connection of the same user for a command in the background. Ctrl-C does not end
     /// this command, only [#cancel()] does.
     public Connection inBackground() {
-        Connection other = new Connection(connect, true);
+        Connection other = new Connection(connect, true, Map.of());
         other.logInAs(login());
+        return other;
+    }
+
+    /// Creates a connection for a thread that watches beside the command. Ctrl-C does not reach it,
+    /// and its calls leave a member without a leader, which may never learn of a change. It shares
+    /// this connection's session, so it must not be closed.
+    public Connection forGuard() {
+        ClientSession shared = session();
+        Connection other = new Connection(_ -> shared, true, Map.of("hasleader", "true"));
+        other.target(options, timeout);
+        other.logInAs(login());
+        other.useToken(givenToken);
         return other;
     }
 
@@ -169,7 +185,7 @@ public final class Connection implements AutoCloseable {
     /// @throws CommandFailure if no server is reachable
     public <S, M extends MessageLite> M call(Class<S> type, Method<S, M> method) {
         try {
-            return await(session().services(), type, method, timeout::call);
+            return await(Optional.empty(), type, method, timeout::call);
         } catch (KvException e) {
             throw explained(e);
         }
@@ -198,13 +214,13 @@ public final class Connection implements AutoCloseable {
     /// @throws KvException if the server refuses the call or is unreachable
     public <S, M extends MessageLite> M callAt(
             String endpoint, Class<S> type, Method<S, M> method) {
-        return await(session().servicesOf(endpoint), type, method, timeout::call);
+        return await(Optional.of(endpoint), type, method, timeout::call);
     }
 
     /// Like [#callAt], for a [long call][CommandTimeout#longCall()].
     public <S, M extends MessageLite> M longCallAt(
             String endpoint, Class<S> type, Method<S, M> method) {
-        return await(session().servicesOf(endpoint), type, method, timeout::longCall);
+        return await(Optional.of(endpoint), type, method, timeout::longCall);
     }
 
     /// The URLs of one member at which it is called. Those to which the login must not go are left
@@ -262,9 +278,7 @@ public final class Connection implements AutoCloseable {
             if (interrupted) {
                 throw new CommandFailure(ExitCode.INTERRUPTED, "canceled");
             }
-            ClientCall call = signed(limited ? timeout.call() : timeout.longCall());
-            running.set(call);
-            return call;
+            return begin(Optional.empty(), limited ? timeout::call : timeout::longCall);
         };
         try {
             return withValidToken(() -> reads.apply(new Caller(session().services(), context)));
@@ -292,6 +306,7 @@ public final class Connection implements AutoCloseable {
     ///
     /// @throws KvException if the members refuse
     public <T> T atMembers(Function<MemberCalls, T> calls) {
+        session().warmUp(Optional.empty(), ClientCall.unlimited());
         return withValidToken(() -> {
             ClientCall call = signedForMembers();
             return calls.apply(new MemberCalls(
@@ -346,7 +361,7 @@ public final class Connection implements AutoCloseable {
 
     /// Creates the context of a stream that runs until Ctrl-C. [#cancel()] cancels it.
     public ClientCall open() {
-        ClientCall call = open(ClientCall.unlimited());
+        ClientCall call = open(ClientCall::unlimited);
         if (interrupted) {
             call.cancel(); // Ctrl-C has come between two calls
         }
@@ -355,14 +370,30 @@ public final class Connection implements AutoCloseable {
 
     /// Creates the context of a [long call][CommandTimeout#longCall()]. [#cancel()] cancels it.
     public ClientCall openLong() {
-        return open(timeout.longCall());
+        return open(timeout::longCall);
     }
 
-    private ClientCall open(ClientCall unsigned) {
+    private ClientCall open(Supplier<ClientCall> context) {
         // The token may have expired, and a stream cannot be repeated like other calls.
         forgetToken();
-        ClientCall call = signed(unsigned);
+        return begin(Optional.empty(), context);
+    }
+
+    /// Creates the context of the command's next call, which [#cancel()] cancels. Its time begins
+    /// only after kvsh has prepared the connection and logged in.
+    private ClientCall begin(Optional<String> endpoint, Supplier<ClientCall> context) {
+        ClientCall preparation = ClientCall.unlimited();
+        ClientCall earlier = running.getAndSet(preparation);
+        session().warmUp(endpoint, preparation);
+        // If the login fails, Ctrl-C must still reach a stream that waits to be resumed.
+        running.compareAndSet(preparation, earlier);
+        Map<String, String> signature =
+                preparation.cancelled() ? Map.of() : signed(preparation).metadata();
+        ClientCall call = context.get().with(metadata).with(signature);
         running.set(call);
+        if (preparation.cancelled()) {
+            call.cancel();
+        }
         return call;
     }
 
@@ -424,9 +455,11 @@ public final class Connection implements AutoCloseable {
         }
     }
 
-    private <S, M extends MessageLite> M await(
-            Services services, Class<S> type, Method<S, M> method, Supplier<ClientCall> context) {
-        return withValidToken(() -> awaitOnce(services, type, method, context));
+    /// @param endpoint empty for any
+    private <S, M extends MessageLite> M await(Optional<String> endpoint, Class<S> type,
+            Method<S, M> method, Supplier<ClientCall> context) {
+        Services services = endpoint.map(this::servicesOf).orElseGet(session()::services);
+        return withValidToken(() -> awaitOnce(services, type, method, begin(endpoint, context)));
     }
 
     /// Calls the server. If it rejects the token, logs in again and retries once: the token may
@@ -444,10 +477,8 @@ public final class Connection implements AutoCloseable {
     }
 
     private <S, M extends MessageLite> M awaitOnce(
-            Services services, Class<S> type, Method<S, M> method, Supplier<ClientCall> context) {
-        ClientCall call = signed(context.get());
+            Services services, Class<S> type, Method<S, M> method, ClientCall call) {
         AwaitedReply<M> reply = new AwaitedReply<>();
-        running.set(call);
         try {
             method.start(offered(services, type), call, reply);
             return reply.await();

@@ -69,6 +69,16 @@ public interface ClientSession extends AutoCloseable {
         throw new KvException(StatusCode.UNIMPLEMENTED, "this client calls only etcd's services");
     }
 
+    /// Prepares the session's first connection, so that the timeout of the next call does not count
+    /// the time in which the client loads its code. Returns when the attempt has succeeded or
+    /// failed, and at the latest after the dial timeout. Only the next call reports a failure.
+    ///
+    /// @param endpoint empty for any
+    /// @param call its cancellation ends the wait
+    default void warmUp(Optional<String> endpoint, ClientCall call) {
+        // Most clients have nothing to prepare.
+    }
+
     /// Waits until an endpoint is connected.
     ///
     /// @return false if none was connected within the dial timeout

@@ -9,9 +9,12 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.RangeRequest;
@@ -114,6 +117,27 @@ class GrpcClientTest {
             assertTrue(refused.status() == StatusCode.UNAVAILABLE, refused.getMessage());
             assertTrue(refused.getMessage().contains("connection refused"), refused.getMessage());
             assertFalse(nowhere.awaitConnected());
+        }
+    }
+
+    @Test
+    @Timeout(30)
+    @SuppressWarnings("try") // the listener closes early, so that its port refuses
+    void aWarmUpDialsAndEndsWithARefusalOrACancellation() throws IOException {
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ClientSession session = new GrpcClientProvider().connect(new ClientOptions(
+                        List.of("127.0.0.1:" + silent.getLocalPort()), Duration.ofHours(1),
+                        Duration.ZERO, Duration.ZERO, Integer.MAX_VALUE))) {
+            ClientCall call = ClientCall.unlimited();
+            var warmUp = CompletableFuture.runAsync(() -> session.warmUp(Optional.empty(), call));
+            try (Socket accepted = silent.accept()) {
+                assertFalse(warmUp.isDone(), "nothing was sent to " + accepted);
+                call.cancel();
+                warmUp.join();
+            }
+            int port = silent.getLocalPort();
+            silent.close();
+            session.warmUp(Optional.of("http://127.0.0.1:" + port), ClientCall.unlimited());
         }
     }
 

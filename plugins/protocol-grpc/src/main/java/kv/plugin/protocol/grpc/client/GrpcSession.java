@@ -10,6 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import kv.api.KvException;
@@ -44,6 +47,9 @@ public final class GrpcSession implements ClientSession {
     /// Whether the user has chosen TLS. The first endpoint decides for all.
     private final boolean secure;
     private final Map<Route, ManagedChannel> channels = new HashMap<>();
+    /// The channels that [#warmUp] has dialed.
+    private final Set<Channel> dialed = ConcurrentHashMap.newKeySet();
+    private volatile boolean warm;
     private Channel any;
     private EventLoops loops;
     private ClientCertificates certificates;
@@ -74,7 +80,7 @@ public final class GrpcSession implements ClientSession {
 
     @Override
     public Services servicesOf(String endpoint) {
-        Channel channel = channel(new Route(endpoint, parse(endpoint).url().secure()));
+        Channel channel = channelOf(endpoint);
         return over(options.endpoints().contains(endpoint)
                 ? new Caller(channel, options.maxReceiveBytes())
                 : new Caller(channel, options.maxReceiveBytes(), call -> refusal(endpoint, call)));
@@ -136,6 +142,10 @@ public final class GrpcSession implements ClientSession {
             any = all.size() == 1 ? all.getFirst() : new FailoverChannel(all, PATIENCE);
         }
         return any;
+    }
+
+    private ManagedChannel channelOf(String endpoint) {
+        return channel(new Route(endpoint, parse(endpoint).url().secure()));
     }
 
     private synchronized ManagedChannel channel(Route route) {
@@ -217,6 +227,35 @@ public final class GrpcSession implements ClientSession {
     @Override
     public byte[] call(String method, byte[] request) {
         return OtherService.call(any(), method, request);
+    }
+
+    @Override
+    public void warmUp(Optional<String> endpoint, ClientCall call) {
+        Channel channel = warm ? null : endpoint.<Channel>map(this::channelOf).orElseGet(this::any);
+        if (channel == null || !dialed.add(channel)) {
+            return;
+        }
+        var connected = new CompletableFuture<Boolean>();
+        call.onCancel(() -> connected.complete(false));
+        if (channel instanceof FailoverChannel failover) {
+            failover.findResponding().thenAccept(found -> onDialed(found, connected));
+        } else {
+            onDialed((ManagedChannel) channel, connected);
+        }
+        if (connected.completeOnTimeout(
+                false, options.dialTimeout().toNanos(), TimeUnit.NANOSECONDS).join()) {
+            warm = true;
+        }
+    }
+
+    /// Reports whether the channel's attempt to connect has succeeded.
+    private static void onDialed(ManagedChannel channel, CompletableFuture<Boolean> connected) {
+        ConnectivityState state = channel.getState(!connected.isDone());
+        if (state != ConnectivityState.IDLE && state != ConnectivityState.CONNECTING) {
+            connected.complete(state == ConnectivityState.READY);
+        } else if (!connected.isDone()) {
+            channel.notifyWhenStateChanged(state, () -> onDialed(channel, connected));
+        }
     }
 
     @Override
