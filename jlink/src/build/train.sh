@@ -177,7 +177,7 @@ load() {
     for endpoint in "$@"; do
         prefix=$prefix/
         calls "$prefix" | HOME="$work" timeout 180 "$image/bin/kvsh" --endpoints "$endpoint" \
-            >/dev/null 2>>"$work/load.log" &
+            --keep-going >/dev/null 2>>"$work/load.log" &
         shells="$shells $!"
     done
     for shell in $shells; do

@@ -87,6 +87,11 @@ final class CommandInput implements UserInput {
         return current.rest();
     }
 
+    @Override
+    public Optional<InputStream> stream() throws IOException {
+        return current.stream();
+    }
+
     /// A file. A command reads either its lines or its bytes.
     private static final class FileInput implements UserInput {
 

@@ -106,8 +106,8 @@ public final class Main {
                     && (StandardInput.isTerminal() || Boolean.getBoolean(TERMINAL))) {
                 return Shell.run(session);
             }
-            return Script.run(session, commands.isPresent() ? commands.get()
-                    : TextFileReader.of(System.in), options.failFast(), output);
+            return new Script(commands.isPresent() ? commands.get() : TextFileReader.of(System.in),
+                    commands.map(_ -> System.in), options.failFast()).run(session, output);
         } catch (IOException e) {
             return unreadable(e, output);
         } catch (UncheckedIOException e) {

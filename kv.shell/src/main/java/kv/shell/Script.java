@@ -2,6 +2,7 @@ package kv.shell;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,39 +15,40 @@ import kv.shell.session.ExitCode;
 import kv.shell.session.UserInput;
 
 /// Runs the commands of an input that is not a terminal, such as `kvsh < file`. A failed command
-/// does not end the script, unless the user has asked for that or the next commands depend on it.
+/// ends the script. If the user wants to go on, it does so only if the next commands depend on it.
 final class Script implements UserInput {
 
     private static final int READ_AHEAD_FROM_CHARS = 1_024;
 
     private final BufferedReader input;
+    private final Optional<InputStream> data;
     private final boolean failFast;
     /// Lines that were read in search of the end of a JSON value, and are not part of it.
     private final Deque<String> ahead = new ArrayDeque<>();
     private int number;
 
-    Script(BufferedReader input, boolean failFast) {
+    /// @param data the standard input, unless the commands come from it
+    /// @param failFast whether to end at the first error
+    Script(BufferedReader input, Optional<InputStream> data, boolean failFast) {
+        this.data = data;
         this.input = input;
         this.failFast = failFast;
     }
 
     /// Runs all commands.
     ///
-    /// @param failFast whether to end at the first error
     /// @return 0, or the exit code of the first command that failed
-    static int run(
-            Session session, BufferedReader input, boolean failFast, Output output) {
-        Script script = new Script(input, failFast);
-        CommandInput asked = new CommandInput(script, session.variables());
+    int run(Session session, Output output) {
+        CommandInput asked = new CommandInput(this, session.variables());
         Kvsh.Streams streams = new Kvsh.Streams(
                 Kvsh.Source.SCRIPT, asked, output.out(), output.err());
-        return script.run(new Interpreter(session.commands(streams), session, asked, output,
+        return run(new Interpreter(session.commands(streams), session, asked, output,
                 Optional.empty()), output);
     }
 
     private int run(Interpreter interpreter, Output output) {
         int code = 0;
-        while (!interpreter.left() && !(failFast && code != 0)) {
+        while (!interpreter.left()) {
             int first = number + 1;
             Optional<String> command = command();
             if (command.isEmpty()) {
@@ -64,6 +66,11 @@ final class Script implements UserInput {
             if (interpreter.abandoned()) {
                 output.err().println("The rest of the input was not run.");
                 return code == 0 ? ExitCode.INTERRUPTED.number() : code;
+            }
+            if (failFast && code != 0) {
+                output.err().println("A script stops at its first error, unless kvsh is started"
+                        + " with --keep-going.");
+                break;
             }
         }
         return code;
@@ -138,6 +145,11 @@ final class Script implements UserInput {
     @Override
     public Optional<String> secret(String prompt) {
         return line();
+    }
+
+    @Override
+    public Optional<InputStream> stream() {
+        return data;
     }
 
     private Optional<String> line() {

@@ -3,6 +3,7 @@ package kv.shell;
 import com.google.protobuf.ByteString;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -52,6 +53,11 @@ record StandardInput(BufferedReader lines, PrintStream out, PrintStream err) imp
     @Override
     public Optional<ByteString> rest() throws IOException {
         return Optional.of(ByteString.readFrom(System.in));
+    }
+
+    @Override
+    public Optional<InputStream> stream() {
+        return Optional.of(System.in);
     }
 
     /// Whether the program runs at a terminal.

@@ -13,8 +13,6 @@ import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AlarmResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.Member;
-import kv.api.pb.etcdserverpb.MemberAddRequest;
-import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.api.pb.etcdserverpb.MemberListRequest;
 import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.RangeResponse;
@@ -27,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the interactive shell asks or checks before a command can do harm.
 @Timeout(60)
@@ -96,22 +95,21 @@ class ConfirmationsTest {
         assertEquals(5, sentCount(request));
     }
 
-    @Test
-    void aPeerWithoutTlsInASecureClusterIsRefusedButAScriptIsOnlyWarned() {
-        Member secure = Member.newBuilder().setID(1).addPeerURLs("https://b:1").build();
-        Member added = Member.newBuilder().setID(2).addPeerURLs("http://a:1").build();
-        shell.responses.put(MemberListRequest.class,
-                MemberListResponse.newBuilder().addMembers(secure).build());
-        shell.responses.put(MemberAddRequest.class, MemberAddResponse.newBuilder()
-                .setMember(added).addMembers(secure).addMembers(added).build());
-        shell.answer = "yes";
-        assertNotEquals(0, shell.run("member add a --learner --peer-urls http://a:1"));
-        shell.assertPrinted("give a peer URL with https://");
-        assertEquals(0, sentCount("MemberAdd"));
+    @ParameterizedTest
+    @ValueSource(strings = {"add a --learner --peer-urls http://a:1",
+        "update 1 --peer-urls https://a:1,HTTP://a:2"})
+    void aPeerWithoutTlsInASecureClusterNeedsForce(String change) {
+        shell.responses.put(MemberListRequest.class, MemberListResponse.newBuilder()
+                .addMembers(Member.newBuilder().setID(1).addPeerURLs("https://b:1")).build());
+        for (Kvsh.Source source : Kvsh.Source.values()) {
+            shell.source = source;
+            assertEquals(128, shell.run("member " + change + " --yes"));
+        }
+        shell.assertPrinted("give a peer URL with https://. --force");
+        assertEquals(0, sentCount("MemberAdd") + sentCount("MemberUpdate"));
 
-        shell.source = Kvsh.Source.SCRIPT;
-        assertEquals(0, shell.run("member add a --learner --peer-urls http://a:1"));
-        shell.assertPrinted("Warning: all other members use TLS");
+        assertEquals(0, shell.run("member " + change + " --yes --force"));
+        assertEquals(1, sentCount("MemberAdd") + sentCount("MemberUpdate"));
     }
 
     private long sentCount(String request) {

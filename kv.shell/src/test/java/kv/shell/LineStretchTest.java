@@ -3,6 +3,7 @@ package kv.shell;
 import java.io.BufferedReader;
 import java.io.StringReader;
 import java.util.Map;
+import java.util.Optional;
 import kv.shell.command.txn.TxnDraft;
 import kv.shell.command.txn.TxnText;
 import kv.shell.line.Command;
@@ -24,7 +25,7 @@ class LineStretchTest {
     }
 
     private static Script script(String text) {
-        return new Script(new BufferedReader(new StringReader(text)), true);
+        return new Script(new BufferedReader(new StringReader(text)), Optional.empty(), true);
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.google.protobuf.MessageLite;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.StringReader;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -17,6 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.PutRequest;
@@ -27,14 +30,19 @@ import kv.api.service.KvService;
 import kv.api.service.Reply;
 import kv.api.service.Services;
 import kv.api.spi.client.ClientSession;
+import kv.shell.command.CommandTree;
+import kv.shell.command.Kvsh;
 import kv.shell.line.TypedBytes;
 import kv.shell.render.GoText;
 import kv.shell.session.Connection;
+import kv.shell.session.UserInput;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /// Which requests a script sends, above all after a mistake.
 @Timeout(60)
@@ -78,9 +86,21 @@ class ScriptTest {
     }
 
     private int run(String script, boolean failFast) {
-        return Script.run(new Session(connection, new HashMap<>()),
-                new BufferedReader(new StringReader(script)), failFast,
-                new Output(printed, printed, () -> { }));
+        return new Script(new BufferedReader(new StringReader(script)), Optional.empty(), failFast)
+                .run(new Session(connection, new HashMap<>()),
+                        new Output(printed, printed, () -> { }));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-c x, true", "--fail-fast, true", "--keep-going, false",
+        "--fail-fast=false, false"})
+    void stopsAtTheFirstErrorUnlessAFlagSaysOtherwise(String flags, boolean stops) {
+        CommandLine line = CommandTree.over(connection, new Kvsh.Streams(Kvsh.Source.SCRIPT,
+                UserInput.NONE, new PrintStream(printed), new PrintStream(printed)), Map.of());
+        line.parseArgs(flags.split(" "));
+        assertEquals(128, run("put\nput a 1", line.<Kvsh>getCommand().script().failFast()));
+        assertEquals(stops ? List.of() : List.of("a=1"), sent);
+        assertEquals(stops, printed.toString(StandardCharsets.UTF_8).contains("--keep-going"));
     }
 
     @Test

@@ -12,12 +12,17 @@ public final class PeerSchemeCheck {
     private PeerSchemeCheck() {
     }
 
+    /// Whether any of the URLs, as a user has typed them, has no TLS.
+    public static boolean hasPlainUrl(List<String> peerUrls) {
+        return peerUrls.stream().anyMatch(url -> url.matches("(?is)\\s*http://.*"));
+    }
+
     /// Whether a new member's URLs lack the TLS that all other members use.
     public static boolean lacksTls(List<String> peerUrls, List<Member> others) {
         // A proxy lists itself as the only member, without a peer URL.
         List<String> otherUrls =
                 others.stream().flatMap(member -> member.getPeerURLsList().stream()).toList();
-        return peerUrls.stream().anyMatch(url -> url.startsWith("http://")) && !otherUrls.isEmpty()
+        return hasPlainUrl(peerUrls) && !otherUrls.isEmpty()
                 && otherUrls.stream().allMatch(url -> url.startsWith("https://"));
     }
 }

@@ -282,8 +282,8 @@ public final class Kvsh implements Invocation {
         private Duration dial = Duration.ZERO;
 
         @Option(names = "--command-timeout", scope = ScopeType.INHERIT, paramLabel = "TIME",
-                description = "timeout of a command (default: 5s, and none for work that grows"
-                        + " with the data, such as a snapshot or defrag)")
+                description = "timeout of each call, once connected (default: 5s, and none for"
+                        + " work that grows with the data, such as a snapshot or defrag)")
         private CommandTimeout command = CommandTimeout.DEFAULT;
 
         @Option(names = "--keepalive-time", scope = ScopeType.INHERIT, paramLabel = "TIME",
@@ -365,17 +365,21 @@ public final class Kvsh implements Invocation {
                 description = "run these commands, separated by ; or line feeds")
         private List<String> commands = List.of();
 
-        @Option(names = "-f", paramLabel = "FILE", description = "run the commands of a file")
+        @Option(names = "-f", paramLabel = "FILE",
+                description = "run the commands of a file; - is the standard input")
         private Path file;
 
-        @Option(names = "--fail-fast", description = "end a script at the first error")
-        private boolean failFast;
+        @Option(names = "--keep-going", description = "continue a script after an error")
+        private boolean keepGoing;
+
+        @Option(names = "--fail-fast", description = "end a script at the first error (default)")
+        private Optional<Boolean> failFast = Optional.empty();
 
         @Option(names = "--set", paramLabel = "NAME=VALUE",
                 description = "set a variable: commands contain it as $NAME")
         private Map<String, String> variables = Map.of();
 
-        /// Opens the commands; empty if no flag names any.
+        /// Opens the commands; empty if they come from the standard input.
         ///
         /// @throws IOException if the file cannot be read
         public Optional<BufferedReader> open() throws IOException {
@@ -383,7 +387,8 @@ public final class Kvsh implements Invocation {
                 throw new IOException("use either -c or -f");
             }
             if (file != null) {
-                return Optional.of(TextFileReader.of(Files.newInputStream(file)));
+                return file.toString().equals("-") ? Optional.empty()
+                        : Optional.of(TextFileReader.of(Files.newInputStream(file)));
             }
             return commands == null || commands.isEmpty() ? Optional.empty()
                     : Optional.of(new BufferedReader(
@@ -392,7 +397,7 @@ public final class Kvsh implements Invocation {
 
         /// Whether the first error ends the script.
         public boolean failFast() {
-            return failFast;
+            return failFast.orElse(!keepGoing);
         }
 
         /// The variables that are set from the beginning.

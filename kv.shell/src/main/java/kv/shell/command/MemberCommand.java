@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
 final class MemberCommand {
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
+    private static final String FORCE_HELP = "accept an http peer URL although all members use TLS";
 
     private final Kvsh kvsh;
 
@@ -59,13 +60,12 @@ final class MemberCommand {
             @Option(names = "--peer-urls", paramLabel = "URL,...",
                     description = "peer URLs of the member") String peerUrls,
             @Option(names = "--learner", description = "add it without a vote") boolean learner,
+            @Option(names = "--force", description = FORCE_HELP) boolean force,
             @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         String name = name(arguments);
         List<String> urls = urls(peerUrls);
+        requireTls(urls, force);
         if (!meant && kvsh.interactive()) {
-            if (PeerSchemeCheck.lacksTls(urls, members(false).getMembersList())) {
-                throw Kvsh.badArguments(PeerSchemeCheck.ADVICE + " --yes adds it without TLS.");
-            }
             kvsh.confirm(false, learner ? GraveAction.ADD_LEARNER
                     : GraveAction.addingVoterTo(kvsh.cluster(STATUS_TIMEOUT)), name);
         }
@@ -79,13 +79,15 @@ final class MemberCommand {
         if (kvsh.format().name().equals("simple")) {
             printStart(name, peerUrls, answer);
         }
-        // Only a warning, because scripts that are written for etcdctl must keep working.
-        if (!meant && PeerSchemeCheck.lacksTls(urls, answer.getMembersList().stream()
-                .filter(member -> member.getID() != answer.getMember().getID()).toList())) {
-            kvsh.err().println("Warning: all other members use TLS, but this peer URL does not."
-                    + " To correct it, run member update with an https:// URL.");
-        }
         return 0;
+    }
+
+    /// A member without TLS could not talk to the others, and would still count for the quorum.
+    private void requireTls(List<String> urls, boolean force) {
+        if (!force && PeerSchemeCheck.hasPlainUrl(urls)
+                && PeerSchemeCheck.lacksTls(urls, members(false).getMembersList())) {
+            throw Kvsh.badArguments(PeerSchemeCheck.ADVICE + " --force accepts one without TLS.");
+        }
     }
 
     /// Prints the environment variables with which the new member must be started.
@@ -120,10 +122,12 @@ final class MemberCommand {
     int update(@Parameters(arity = "0..*", paramLabel = "MEMBER") List<String> arguments,
             @Option(names = "--peer-urls", paramLabel = "URL,...",
                     description = "peer URLs of the member") String peerUrls,
+            @Option(names = "--force", description = FORCE_HELP) boolean force,
             @Option(names = "--yes", description = ConfirmationPrompt.SKIP_HELP) boolean meant) {
         MemberArgument member = only(arguments);
         MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
                 .setID(member.id()).addAllPeerURLs(urls(peerUrls)).build();
+        requireTls(request.getPeerURLsList(), force);
         kvsh.confirm(meant, GraveAction.CHANGE_PEER_URLS, member, peerUrls);
         MemberUpdateResponse answer = kvsh.connection().call(ClusterService.class,
                 (service, call, reply) -> service.memberUpdate(call, request, reply));

@@ -2,6 +2,7 @@ package kv.shell.session;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,14 @@ public interface UserInput {
     /// @throws IOException if the input cannot be read
     default Optional<ByteString> rest() throws IOException {
         return Optional.empty();
+    }
+
+    /// Returns the input for the file name `-`; empty if the commands come from it. The caller does
+    /// not close it.
+    ///
+    /// @throws IOException if the input cannot be read
+    default Optional<InputStream> stream() throws IOException {
+        return rest().map(ByteString::newInput);
     }
 
     /// Reads a text of several lines.

@@ -144,8 +144,8 @@ final class Surface {
             Map<String, String> environment) throws IOException {
         String questions = commands.stream().map(command -> command + " --help\n")
                 .collect(Collectors.joining());
-        String answers =
-                LinkedImage.BUILT.kvsh().withEnv(environment).withInput(questions).run().output();
+        String answers = LinkedImage.BUILT.kvsh().withEnv(environment).withInput(questions)
+                .run("--keep-going").output();
         SortedSet<String> found = new TreeSet<>();
         for (String help : answers.split("Usage: kvsh ")) {
             commands.stream().filter(command -> help.startsWith(command + " "))

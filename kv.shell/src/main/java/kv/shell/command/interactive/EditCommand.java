@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
 /// The command `edit KEY`, which opens the value of a key in the user's editor.
 @Command(name = "edit", description = "Opens the value of a key in your editor ($VISUAL or $EDITOR)"
         + " and saves it, unless somebody else changes the key in the meantime. Asks before"
-        + " it opens a binary value or saves broken JSON or YAML; without a terminal, it only"
-        + " warns. Refuses Kubernetes objects in protobuf.")
+        + " it opens a binary value or saves broken JSON or YAML; without a terminal, it refuses"
+        + " the first and warns of the second. Refuses Kubernetes objects in protobuf.")
 public final class EditCommand implements Callable<Integer> {
 
     private static final ByteString LINE_FEED = ByteString.copyFromUtf8("\n");
@@ -62,7 +62,7 @@ public final class EditCommand implements Callable<Integer> {
         ByteString before = now.getKvsCount() == 0
                 ? ByteString.EMPTY : now.getKvs(0).getValue();
         if (!force) {
-            EditRisk.of(before).ifPresent(risk -> refuseOrWarn(risk, before));
+            EditRisk.of(before).ifPresent(risk -> refuseOrAsk(risk, before));
         }
         Syntax syntax = Syntax.of(name, before);
         // Only the user can read temporary files of this method.
@@ -84,15 +84,15 @@ public final class EditCommand implements Callable<Integer> {
     }
 
     /// Returns only if the value is to be opened in spite of the risk.
-    private void refuseOrWarn(EditRisk risk, ByteString value) {
-        if (risk == EditRisk.KUBERNETES) {
+    private void refuseOrAsk(EditRisk risk, ByteString value) {
+        if (risk == EditRisk.KUBERNETES || !canAsk()) {
             boolean decodable = ValueForms.kubernetesTitle(value).isPresent();
             throw new CommandFailure(ExitCode.ERROR, "nothing was changed. " + risk.explanation()
                     + (decodable ? "\nget -w decoded shows the object, and " : "\n")
                     + "edit --force opens its bytes.");
         }
         kvsh.err().println("Warning: " + risk.explanation());
-        if (canAsk() && kvsh.input().answer("Edit it anyway? (yes/no) ")
+        if (kvsh.input().answer("Edit it anyway? (yes/no) ")
                 .filter(ConfirmationPrompt::isYes).isEmpty()) {
             throw new CommandFailure(ExitCode.INTERRUPTED, "nothing was changed");
         }

@@ -85,11 +85,14 @@ class KvshIT {
     }
 
     @Test
-    void editWarnsOfABinaryValueWithoutATerminal() throws Exception {
+    void editRefusesABinaryValueWithoutATerminalUnlessForced() throws Exception {
         server.rpc().put("binary", "\4blue");
-        assertEquals(new CommandResult(0, "OK\n",
-                        "Warning: This value is binary, and a text editor may damage it.\n"),
-                editBlueToGreen("edit", "binary"));
+        CommandResult refused = editBlueToGreen("edit", "binary");
+        assertEquals(1, refused.exitCode());
+        assertTrue(refused.err().contains("edit --force"), refused.err());
+        assertEquals("\4blue", server.rpc().get("binary"));
+        assertEquals(new CommandResult(0, "OK\n", ""),
+                editBlueToGreen("edit", "binary", "--force"));
         assertEquals("\4green", server.rpc().get("binary"));
     }
 
@@ -239,7 +242,7 @@ class KvshIT {
                 diff --file FILE
                 du
                 bigkeys --limit 1 -w jsonl
-                """.replace("FILE", file.toString()));
+                """.replace("FILE", file.toString()), "--keep-going");
 
         assertEquals("""
                 OK
@@ -306,7 +309,8 @@ class KvshIT {
                 edited
                 /safe/old/a
                 1
-                """, kvsh("", "-f", script.toString(), "--set", "damaged=" + damaged,
+                """, kvsh("", "--keep-going", "-f", script.toString(),
+                        "--set", "damaged=" + damaged,
                         "--set", "out=" + directory.resolve("safe.jsonl")).out());
     }
 
