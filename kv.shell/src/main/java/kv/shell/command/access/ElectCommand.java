@@ -72,9 +72,14 @@ public final class ElectCommand implements Callable<Integer> {
     private void lead(Connection connection, ByteString name, LeaseSession lease) {
         var queue = new LockQueue(connection, name, lease.id());
         queue.awaitOwnership(TypedBytes.of(arguments.getLast()), EXPIRED);
-        kvsh.format().range(queue.read());
+        RangeResponse held = queue.read();
+        if (held.getKvsCount() == 0) {
+            throw new CommandFailure(ExitCode.ERROR, EXPIRED);
+        }
+        lease.hold(queue, EXPIRED);
+        kvsh.format().range(held);
         kvsh.out().flush();
-        lease.awaitInterrupt(EXPIRED);
+        lease.holdUntilInterrupt(EXPIRED);
     }
 
     private void follow(Connection connection, ByteString name, LeaseSession lease) {

@@ -1,13 +1,16 @@
 package kv.shell.command.access;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveRequest;
-import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
 import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.pb.etcdserverpb.LeaseRevokeResponse;
 import kv.api.service.LeaseService;
@@ -19,27 +22,37 @@ import kv.shell.session.KeepAlive;
 import kv.shell.session.OutageRetry;
 
 /// The lease of a running `lock` or `elect` command: renewed until the command ends, then revoked.
-/// Also handles Ctrl-C, so that the command can release its key before it ends.
+/// Tells a holder when it must stop. Also handles Ctrl-C, so that the command can release its key
+/// before it ends.
 ///
-/// Used by the command's thread. Renewals run one after the other on a background thread. They go
-/// on after Ctrl-C and during an outage, because a program may still run under the lock.
+/// The server counts the TTL from a moment after a renewal was sent. So a holder that counts from
+/// the sending, and stops a little earlier, never overlaps with the next one. A command that still
+/// waits can outwait an outage of any length: a new leader extends the lease, and the queue finds
+/// out whether the key is left.
+///
+/// Used by the command's thread. One background thread renews the lease, and one watches the held
+/// key. They go on after Ctrl-C, because a program may still run under the lock.
 final class LeaseSession implements AutoCloseable {
 
-    private static final int SHARE = 3;
+    private static final int RENEWALS_PER_TTL = 3;
+    private static final int GRACES_PER_TTL = 10;
+    private static final Duration MAX_GRACE = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final String KEY_GONE = "its key was deleted, or its lease has ended";
+    private static final String NOT_RENEWED = "its lease could not be renewed in time";
 
     private final Connection connection;
+    /// For the watch of the held key.
+    private final Connection guard;
     private final long id;
     private final Duration ttl;
-    /// Completes when the command must end: with true after Ctrl-C, with false if the lease has
-    /// expired.
-    private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+    private final CompletableFuture<Void> interrupted = new CompletableFuture<>();
+    /// Completes with the reason why the command no longer holds its key.
+    private final CompletableFuture<String> lost = new CompletableFuture<>();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Interrupt interrupt;
+    /// When the last successful renewal was sent.
     private volatile long renewedNs = System.nanoTime();
-    /// Whether the command holds its key. Before that, it can outwait an outage of any length: a
-    /// new leader extends the lease, and the queue finds out whether the key is left.
-    private volatile boolean holding;
-    /// Whether the command has ended.
-    private volatile boolean over;
 
     LeaseSession(Connection connection, long ttlSeconds) {
         this.connection = connection;
@@ -48,45 +61,53 @@ final class LeaseSession implements AutoCloseable {
                         call, LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build(), reply));
         id = granted.getID();
         ttl = Duration.ofSeconds(granted.getTTL());
+        guard = connection.forGuard();
         interrupt = Interrupt.ofHolder(connection, this::interrupt);
-        renewAfter(ttl.toMillis() / SHARE);
+        Thread.startVirtualThread(this::renewUntilClosed);
     }
 
     long id() {
         return id;
     }
 
+    /// How long a program may take to end after it was asked to. A holder stops twice this time
+    /// before its lease can end.
+    Duration grace() {
+        Duration share = ttl.dividedBy(GRACES_PER_TTL);
+        return share.compareTo(MAX_GRACE) < 0 ? share : MAX_GRACE;
+    }
+
     private void interrupt() {
         connection.cancel();
-        interrupted.complete(true);
+        interrupted.complete(null);
     }
 
-    private void renewAfter(long pauseMs) {
-        CompletableFuture.delayedExecutor(pauseMs, TimeUnit.MILLISECONDS).execute(this::renew);
+    private Duration age() {
+        return Duration.ofNanos(System.nanoTime() - renewedNs);
     }
 
-    private void renew() {
-        if (over) {
-            return;
-        }
-        try {
-            renewed(KeepAlive.once(connection,
-                    LeaseKeepAliveRequest.newBuilder().setID(id).build(), ttl.dividedBy(SHARE)));
-        } catch (KvException | CommandFailure failed) {
-            connection.forgetToken(); // it may have expired
-            if (holding && System.nanoTime() - renewedNs >= ttl.toNanos()) {
-                interrupted.complete(false);
+    /// How long a holder may go on without another renewal.
+    private Duration safeTime() {
+        return ttl.minus(grace().multipliedBy(2)).minus(age());
+    }
+
+    private void renewUntilClosed() {
+        Duration interval = ttl.dividedBy(RENEWALS_PER_TTL);
+        Duration pause = interval.minus(age());
+        while (!await(closed, pause)) {
+            long sentNs = System.nanoTime();
+            try {
+                if (KeepAlive.once(connection, LeaseKeepAliveRequest.newBuilder().setID(id).build(),
+                        interval).getTTL() <= 0) {
+                    lost.complete(KEY_GONE);
+                    return;
+                }
+                renewedNs = sentNs;
+                pause = interval.minus(age());
+            } catch (KvException | CommandFailure failed) {
+                connection.forgetToken(); // it may have expired
+                pause = Duration.ofMillis(Math.min(OutageRetry.RETRY_MS, grace().toMillis()));
             }
-            renewAfter(OutageRetry.RETRY_MS);
-        }
-    }
-
-    private void renewed(LeaseKeepAliveResponse answer) {
-        if (answer.getTTL() > 0) {
-            renewedNs = System.nanoTime();
-            renewAfter(ttl.toMillis() / SHARE);
-        } else {
-            interrupted.complete(false);
         }
     }
 
@@ -95,13 +116,85 @@ final class LeaseSession implements AutoCloseable {
         return interrupt.pressed();
     }
 
-    /// Holds the command's key until the user presses Ctrl-C.
+    /// Begins to hold the key that has reached the front of its queue. After an outage, this waits
+    /// for a renewal, because the last one may be too old to rely on.
     ///
-    /// @param expired the error message if the lease expires first
-    void awaitInterrupt(String expired) {
-        holding = true;
-        if (!interrupted.join()) {
-            throw new CommandFailure(ExitCode.ERROR, expired);
+    /// @param expired the error message if the key is lost first
+    void hold(LockQueue queue, String expired) {
+        LockQueue watched = queue.through(guard);
+        Thread.startVirtualThread(() -> watch(watched));
+        Future<?> end = CompletableFuture.anyOf(lost, interrupted);
+        while (age().compareTo(ttl.dividedBy(2)) > 0 && !await(end, POLL_INTERVAL)) {
+            // The background thread renews.
+        }
+        if (interrupted()) {
+            throw OutageRetry.canceled();
+        }
+        if (lost.isDone()) {
+            throw failure(expired, lost.join());
+        }
+    }
+
+    /// A refusal, as by a rate limit, says nothing about the key.
+    private void watch(LockQueue queue) {
+        do {
+            try {
+                queue.awaitRemoval();
+                lost.complete(KEY_GONE);
+                return;
+            } catch (KvException | CommandFailure refused) {
+                guard.forgetToken();
+            } catch (IllegalStateException sessionClosed) {
+                return; // the command has ended before this thread got to run
+            }
+        } while (!await(closed, grace()));
+    }
+
+    /// Holds the key until something has ended.
+    ///
+    /// @return the reason if the holder must stop first
+    Optional<String> holdUntil(CompletableFuture<?> end) {
+        Future<?> either = CompletableFuture.anyOf(lost, end);
+        while (!await(either, safeTime())) {
+            if (!safeTime().isPositive()) {
+                lost.complete(NOT_RENEWED);
+            }
+        }
+        return Optional.ofNullable(lost.getNow(null));
+    }
+
+    /// Holds the key until the user presses Ctrl-C.
+    ///
+    /// @param expired the error message if the key is lost first
+    void holdUntilInterrupt(String expired) {
+        holdUntil(interrupted).ifPresent(reason -> {
+            throw failure(expired, reason);
+        });
+    }
+
+    /// Returns the reason if the key may have been lost just before now, and the news is under way.
+    Optional<String> recentLoss(LockQueue queue) {
+        boolean renewedInTime = safeTime().isPositive();
+        try {
+            return Optional.of(KEY_GONE).filter(reason -> !queue.isQueued());
+        } catch (KvException | CommandFailure unknown) {
+            return Optional.of(NOT_RENEWED).filter(reason -> !renewedInTime);
+        }
+    }
+
+    private static CommandFailure failure(String expired, String reason) {
+        return new CommandFailure(ExitCode.ERROR, expired + ": " + reason);
+    }
+
+    /// Returns whether an event has happened in time.
+    private static boolean await(Future<?> event, Duration limit) {
+        try {
+            event.get(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        } catch (InterruptedException | ExecutionException e) {
+            throw new CommandFailure(ExitCode.INTERRUPTED, "interrupted");
         }
     }
 
@@ -109,7 +202,9 @@ final class LeaseSession implements AutoCloseable {
     /// to the whole group of processes may end the program before it arrives here.
     @Override
     public void close() {
-        over = true;
+        closed.complete(null);
+        guard.interrupted(true);
+        guard.cancel();
         try (interrupt) {
             connection.<LeaseService, LeaseRevokeResponse>callAside(LeaseService.class,
                     connection.timeout().limit(), (service, call, reply) -> service.leaseRevoke(

@@ -29,15 +29,26 @@ import kv.shell.session.WatchSession;
 final class LockQueue {
 
     private final Connection connection;
+    private final ByteString name;
     private final ByteString prefix;
     private final long lease;
     private final ByteString key;
+    /// The revision at which the key was created; 0 before that.
+    private long created;
 
     LockQueue(Connection connection, ByteString name, long lease) {
         this.connection = connection;
+        this.name = name;
         this.lease = lease;
         prefix = name.concat(ByteString.copyFromUtf8("/"));
         key = prefix.concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
+    }
+
+    /// Returns the same place, for another thread with a connection of its own.
+    LockQueue through(Connection other) {
+        var same = new LockQueue(other, name, lease);
+        same.created = created;
+        return same;
     }
 
     /// The key that holds this command's place in the queue.
@@ -50,9 +61,9 @@ final class LockQueue {
     /// @param lost the error message if the key is deleted first
     /// @return a revision at which the key held the lock
     long awaitOwnership(ByteString value, String lost) {
-        long created = OutageRetry.retry(connection, () -> enqueue(value));
+        created = OutageRetry.retry(connection, () -> enqueue(value));
         while (true) {
-            TxnResponse seen = OutageRetry.retry(connection, () -> readPredecessor(created));
+            TxnResponse seen = OutageRetry.retry(connection, this::readPredecessor);
             if (!seen.getSucceeded()) {
                 throw new CommandFailure(ExitCode.ERROR, lost);
             }
@@ -66,6 +77,25 @@ final class LockQueue {
                 return null;
             });
         }
+    }
+
+    /// Waits until this command's key has been deleted, even if it was created again.
+    void awaitRemoval() {
+        for (TxnResponse seen = call(ifCreatedAt(created)); seen.getSucceeded();
+                seen = call(ifCreatedAt(created))) {
+            awaitDeletion(List.of(key), seen.getHeader().getRevision());
+            if (connection.interrupted()) {
+                throw OutageRetry.canceled();
+            }
+        }
+    }
+
+    /// Whether this command's key has never been deleted. Asks once, also after Ctrl-C.
+    boolean isQueued() {
+        return connection.<KvService, TxnResponse>callAside(KvService.class,
+                connection.timeout().limit(),
+                (service, call, reply) -> service.txn(call, ifCreatedAt(created).build(), reply))
+                .getSucceeded();
     }
 
     /// Reads this command's key.
@@ -85,7 +115,7 @@ final class LockQueue {
                 : entered.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
     }
 
-    private TxnResponse readPredecessor(long created) {
+    private TxnResponse readPredecessor() {
         return call(ifCreatedAt(created).addSuccess(RequestOp.newBuilder().setRequestRange(
                 KeyRange.prefix(prefix).request().setMaxCreateRevision(created - 1).setLimit(1)
                         .setSortTarget(RangeRequest.SortTarget.CREATE)
