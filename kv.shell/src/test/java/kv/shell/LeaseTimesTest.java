@@ -15,7 +15,7 @@ import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
 import kv.api.pb.etcdserverpb.PutRequest;
-import kv.shell.flags.LeaseTime;
+import kv.client.leases.LeaseSeconds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,7 +69,7 @@ class LeaseTimesTest {
         for (int i = 0; i < 5_000; i++) {
             String text = random.ints(random.nextInt(6), 0, parts.size()).mapToObj(parts::get)
                     .collect(Collectors.joining()) + "s";
-            assertTrue(LeaseTime.parseSeconds(text).orElse(1) > 0, text);
+            assertTrue(LeaseSeconds.parse(text).orElse(1) > 0, text);
         }
     }
 }

@@ -42,7 +42,7 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
     /// @param replaced the number of keys that were overwritten
     /// @param same the number of keys that already had the value
     /// @param kept the number of keys that had another value, and still have it
-    /// @param groups with the outcomes `created`, `replaced`, `same`, `kept` and `expired`
+    /// @param groups with the outcomes `created`, `replaced`, `same`, `kept`, `expired` and `lock`
     /// @param revision the revision at the start, for the parameter `replaceUpTo`
     /// @param wrote whether the change has written anything
     /// @param tooLargeToUndo whether the change has too many keys for `keys/undo`

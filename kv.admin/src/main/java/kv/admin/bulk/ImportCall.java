@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kv.admin.frame.Call;
 import kv.admin.frame.Inline;
 import kv.admin.frame.Masks;
@@ -15,10 +16,11 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.service.LeaseService;
-import kv.api.text.TextFileReader;
-import kv.client.copy.ExportReader;
 import kv.client.copy.Import;
+import kv.client.copy.ImportFile;
+import kv.client.copy.ImportFile.TtlUse;
 import kv.client.copy.Leases;
+import kv.client.copy.RecordEncoding;
 import kv.client.leases.LeaseReader;
 import kv.client.undo.Journal;
 import kv.client.values.PartCount;
@@ -45,6 +47,10 @@ public final class ImportCall {
         return BulkWrite.call("keys/import", "Puts the keys of an export, or of `get -w json`.")
                 .needs("file", Type.VALUE, "The content of the file, at most 2 MiB.")
                 .takes("permanent", Type.BOOLEAN, "Whether to put all keys without a lease.")
+                .takes("applyTtl", Type.BOOLEAN, "Whether a key with a field ttl expires after that"
+                        + " time. A file with such a field needs this parameter or `permanent`.")
+                .takes("encoding", Type.STRING, "`text`, `base64` or `base64_values`, for records"
+                        + " whose encoding cannot be detected.")
                 .returns(Imported.class, visit -> {
                     List<String> warnings = new ArrayList<>();
                     return new Imported(run(visit, masks, journals, warnings), warnings);
@@ -58,15 +64,13 @@ public final class ImportCall {
         var write = new BulkWrite(visit, masks, journals, Journal.ofImport());
         return write.run("import", "To continue, import the file again.", (keys, options) -> {
             try {
-                // A damaged file must change nothing.
-                ExportReader checked = reader(file);
-                checked.countRemainingKeys();
+                var checked = new ImportFile(file::newInput, encoding(visit), ttlUse(visit));
                 warnings.addAll(checked.warnings());
                 new Import(keys, new UserLeases(visit), options, visit.values().flag("permanent"),
-                        write).run(reader(file), false);
+                        write).run(checked);
             } catch (IOException e) {
                 throw Refusal.invalid("The file cannot be imported: " + e.getMessage()
-                        + ". See kvsh import --help for the formats and flags.");
+                        + ". The import's dialog offers the flags of kvsh import.");
             }
         });
     }
@@ -81,8 +85,16 @@ public final class ImportCall {
         }
     }
 
-    private static ExportReader reader(ByteString file) throws IOException {
-        return new ExportReader(TextFileReader.of(file.newInput()));
+    private static Optional<RecordEncoding> encoding(Visit visit) {
+        String name = visit.values().has("encoding") ? visit.values().text("encoding") : "";
+        return name.isEmpty() ? Optional.empty() : Optional.of(Stream.of(RecordEncoding.values())
+                .filter(known -> known.name().equalsIgnoreCase(name)).findAny().orElseThrow(
+                        () -> Refusal.invalid("The encoding is text, base64 or base64_values.")));
+    }
+
+    private static TtlUse ttlUse(Visit visit) {
+        return TtlUse.chosen(visit.values().flag("applyTtl"), visit.values().flag("permanent"))
+                .orElseThrow(() -> Refusal.invalid("Keys without leases cannot expire."));
     }
 
     private record UserLeases(Visit visit) implements Leases {
@@ -93,14 +105,15 @@ public final class ImportCall {
         }
 
         @Override
-        public void grant(long id, long ttl) {
+        public long grant(long id, long ttl) {
             try {
-                visit.ask(LeaseService.class, LeaseService::leaseGrant,
-                        LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build());
+                return visit.ask(LeaseService.class, LeaseService::leaseGrant,
+                        LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build()).getID();
             } catch (KvException refusal) {
                 if (!refusal.code().equals(Optional.of(ErrorCode.LEASE_EXISTS))) {
                     throw refusal;
                 }
+                return id;
             }
         }
     }

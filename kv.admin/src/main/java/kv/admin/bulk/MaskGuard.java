@@ -13,7 +13,8 @@ record MaskGuard(Masks masks, TreeCopy copy) implements ObservedKeys.Observer {
     /// Checks the names of all sources, before anything is written.
     void checkSources(KeySpace keys) {
         var search = new KeySearch(
-                keys, copy.sources().setKeysOnly(true).build(), this::losesMask, masks::hide);
+                keys, copy.sources().request().setKeysOnly(true).build(), this::losesMask,
+                masks::hide);
         while (search.hasMore()) {
             search.next(1).forEach(this::check);
         }

@@ -13,6 +13,7 @@ import kv.admin.frame.UnfinishedChange;
 import kv.admin.frame.Visit;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.client.history.ChangeSource;
 import kv.client.keys.KeyOutcomeCounts;
 import kv.client.keys.KeySpace;
 import kv.client.keys.Separator;
@@ -72,8 +73,8 @@ public final class UndoCall {
         var result =
                 new UndoCall(CopyCalls.separator(visit).orElse(Separator.SLASH), journal, preview);
         try {
-            new ActionUndo(KeySpace.of(visit.cluster()), journal,
-                    new LeaseReader(visit.cluster())::exists, preview, result::add).run();
+            new ActionUndo(KeySpace.of(visit.cluster()), ChangeSource.of(visit.patientCluster()),
+                    journal, new LeaseReader(visit.cluster())::exists, preview, result::add).run();
         } catch (KvException refusal) {
             throw preview || result.keysByFolder.isEmpty() ? refusal : new UnfinishedChange(
                     refusal, "undo", result.groups.counts(), "To continue, undo again.");

@@ -18,6 +18,7 @@ import kv.admin.frame.UnfinishedChange;
 import kv.admin.frame.Visit;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.client.history.ChangeSource;
 import kv.client.history.LeaseRestorePolicy;
 import kv.client.history.RangeRevert;
 import kv.client.history.RangeRevert.Effect;
@@ -39,7 +40,7 @@ final class FolderRevert {
 
     /// The keys on which a revert has the same effect.
     ///
-    /// @param effect `restored`, `reverted`, `deleted`, `same`, `conflict` or `expired`
+    /// @param effect `restored`, `reverted`, `deleted`, `same`, `conflict`, `expired` or `lock`
     /// @param first the names of the first of these keys
     record Group(String effect, long keys, List<Blob> first) {
     }
@@ -105,6 +106,7 @@ final class FolderRevert {
     private static Result result(
             Visit visit, long from, BiConsumer<RangeRevert, Consumer<RangeRevert.KeyResult>> pass) {
         RangeRevert revert = new RangeRevert(KeySpace.of(visit.cluster()),
+                ChangeSource.of(visit.patientCluster()),
                 KeyRange.prefix(visit.values().bytes("prefix")),
                 new RevisionPeriod(from, visit.values().number("to", 0)),
                 new LeaseRestorePolicy(new LeaseReader(visit.cluster())::exists,

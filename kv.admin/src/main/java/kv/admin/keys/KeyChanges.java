@@ -3,6 +3,7 @@ package kv.admin.keys;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import kv.admin.bulk.DeleteSelectionCall;
 import kv.admin.bulk.Journals;
 import kv.admin.frame.Attempt;
@@ -20,11 +21,14 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.history.ChangeSource;
+import kv.client.history.LaterDeletions;
 import kv.client.history.LeaseRestorePolicy;
 import kv.client.history.ValueAtRevision;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.leases.LeaseReader;
+import kv.client.leases.LockKeys;
 import kv.client.safety.GraveAction;
 
 /// Changes keys. Each change happens only if nobody else has changed the keys since the user saw
@@ -59,7 +63,16 @@ record KeyChanges(Masks masks) {
         } else {
             put.setIgnoreLease(visit.values().number("modified", 0) > 0);
         }
+        // An edit that insists after the key's deletion would bring a holder back.
+        if (visit.values().number("modified", 0) == 0
+                && LockKeys.nameOf(key, put.getLease()).isPresent()) {
+            throw lockRefusal();
+        }
         return change(visit, RequestOp.newBuilder().setRequestPut(put).build(), put.getValue());
+    }
+
+    private static Refusal lockRefusal() {
+        return new Refusal(409, "Nothing was changed. " + LockKeys.EXPLANATION);
     }
 
     private static long lease(String hex) {
@@ -76,12 +89,33 @@ record KeyChanges(Masks masks) {
         KeyValue earlier = at(visit, key, visit.values().number("revision", 0)).orElseThrow(
                 () -> new Refusal(409, "The key did not exist at this revision, or a compaction"
                         + " has removed that value."));
+        KeyValue now = at(visit, key, 0).orElse(KeyValue.getDefaultInstance());
+        if (LeaseRestorePolicy.isLock(earlier, now)) {
+            throw lockRefusal();
+        }
         PutRequest put = new LeaseRestorePolicy(
                 new LeaseReader(visit.cluster())::exists, visit.values().flag("permanent"))
-                .put(earlier, at(visit, key, 0).orElse(KeyValue.getDefaultInstance()))
+                .put(earlier, now)
                 .orElseThrow(() -> new Refusal(410, "The lease of this key has ended. It can be"
                         + " restored without one; then it does not expire."));
-        return change(visit, RequestOp.newBuilder().setRequestPut(put).build(), put.getValue());
+        Supplier<Result> write = () ->
+                change(visit, RequestOp.newBuilder().setRequestPut(put).build(), put.getValue());
+        return visit.values().has("deletion") && now.getModRevision() == 0
+                ? unlessDeletedAgain(visit, key, write) : write.get();
+    }
+
+    private static Result unlessDeletedAgain(Visit visit, ByteString key, Supplier<Result> write) {
+        long deletion = visit.values().number("deletion", 0);
+        var later = new LaterDeletions(KeySpace.of(visit.cluster()),
+                ChangeSource.of(visit.patientCluster()), KeyRange.key(key), deletion);
+        if (later.after(key, deletion) == LaterDeletions.Answer.NO) {
+            Result result = write.get();
+            if (!result.done() || later.takeBack(result.revision(), List.of(key)).isEmpty()) {
+                return result;
+            }
+        }
+        throw new Refusal(409, "Somebody has written and deleted this key since, or a compaction"
+                + " hides that. It stays deleted; its history offers the earlier values.");
     }
 
     Result delete(Visit visit) {

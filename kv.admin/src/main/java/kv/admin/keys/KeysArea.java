@@ -153,6 +153,8 @@ public final class KeysArea {
                 .needs("modified", Type.INTEGER, MODIFIED)
                 .takes("permanent", Type.BOOLEAN, "Whether a deleted key whose lease has ended"
                         + " returns without one. Otherwise the response has the status 410.")
+                .takes("deletion", Type.INTEGER, "To undo a deletion, its revision. The key then"
+                        + " stays deleted if somebody has deleted it again since.")
                 .returns(KeyChanges.Result.class, changes::restore);
     }
 

@@ -11,8 +11,8 @@ import { drawTable } from "../frame/table.js";
 /** @typedef {{prefix: Blob, from: string, to?: number, permanent: boolean}} Wish */
 
 /** @type {Record<string, string>} */
-const WORDS = { conflict: "changed later, left alone", expired: "lease ended, left out", deleted: "deleted",
-  reverted: "set back", restored: "restored", same: "already back" };
+const WORDS = { conflict: "changed later, left alone", expired: "lease ended, left out", lock: "lock or election, left alone",
+  deleted: "deleted", reverted: "set back", restored: "restored", same: "already back" };
 
 /** Counts the previews. The response to an earlier one is ignored. */
 let turn = 0;

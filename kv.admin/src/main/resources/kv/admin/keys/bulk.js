@@ -13,6 +13,9 @@ import { separator, undoable } from "./undo.js";
 
 /** The server has the same limit. */
 const MAX_FILE_BYTES = 2 << 20;
+/** With the flags of kvsh, which the server's errors name. */
+const ENCODINGS = { "": "detect the encoding", text: "both are text (--base64=false)",
+  base64_values: "values are base64 (--base64-values)", base64: "both are base64 (--base64)" };
 
 /** @param {Blob} name @param {boolean} single whether it is a key, and not a folder */
 export const copyKeys = (name, single) => toNewName("Copy", name, single);
@@ -33,13 +36,19 @@ async function toNewName(verb, name, single) {
 export async function importFile() {
   const chooser = element("input", { type: "file", name: "file" });
   const permanent = element("input", { type: "checkbox", name: "permanent" });
+  const applyTtl = element("input", { type: "checkbox", name: "applyTtl" });
+  const encoding = element("select", { name: "encoding" },
+    ...Object.entries(ENCODINGS).map(([value, text]) => element("option", { value }, text)));
   const accepted = await askUser("Import keys", [
     element("label", {}, "An export, or the output of get -w json, of up to 2 MiB", chooser),
-    element("label", {}, permanent, "without leases, so that no key expires")], { accept: "Preview", ready: () => chooser.value !== "" });
+    element("label", {}, "Keys and values", encoding),
+    element("label", {}, permanent, "without leases, so that no key expires (--no-leases)"),
+    element("label", {}, applyTtl, "a key with a field ttl expires after that time (--apply-ttl)")], { accept: "Preview", ready: () => chooser.value !== "" });
   const file = chooser.files?.[0];
   if (!accepted || !file) return;
   if (file.size > MAX_FILE_BYTES) throw new Error("The file is larger than 2 MiB. Use kvsh import.");
-  await previewAndRun("Import", file.name, { file64: toBase64(new Uint8Array(await file.arrayBuffer())), permanent: permanent.checked });
+  await previewAndRun("Import", file.name, { file64: toBase64(new Uint8Array(await file.arrayBuffer())),
+    permanent: permanent.checked, applyTtl: applyTtl.checked, encoding: encoding.value });
 }
 
 /**

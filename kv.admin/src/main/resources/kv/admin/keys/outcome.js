@@ -11,7 +11,8 @@ import { shown } from "../frame/key.js";
 /** @typedef {{replaced: number, kept: number, groups: Group[], revision: number, wrote: boolean, tooLargeToUndo: boolean, warnings?: string[]}} Result */
 
 /** @type {Record<string, string>} */
-const PLANNED = { created: "New", replaced: "Existing, and may be overwritten", same: "Already there", expired: "Left out, because the lease has ended" };
+const PLANNED = { created: "New", replaced: "Existing, and may be overwritten", same: "Already there", expired: "Left out, because the lease has ended",
+  lock: "Left out, because the key belongs to a lock or an election" };
 /** @type {Record<string, string>} */
 const DONE = { ...PLANNED, replaced: "Overwritten", kept: "Not overwritten" };
 const MOVED = { ...DONE, created: "Moved", replaced: "Moved over another value", same: "Moved onto an equal value" };
@@ -62,8 +63,9 @@ export function whileShowing(state, call) {
 /** @param {string} title @param {Result} result @param {boolean} isRename @param {HTMLElement} undo the control */
 export function showResult(title, result, isRename, undo) {
   const { groups, kept } = result;
-  showNotice(element("strong", {}, markBlanks(title + (kept > 0 ? ": done, except for " + count(kept, "key") + "." : ": done."))),
-    ...groups.map(group => listOf(group, isRename ? MOVED : DONE, group.outcome === "kept")),
+  const leftOut = kept + (groups.find(group => group.outcome === "lock")?.keys ?? 0);
+  showNotice(element("strong", {}, markBlanks(title + (leftOut > 0 ? ": done, except for " + count(leftOut, "key") + "." : ": done."))),
+    ...groups.map(group => listOf(group, isRename ? MOVED : DONE, ["kept", "lock"].includes(group.outcome))),
     ...isRename && kept > 0 ? [element("p", {}, "Where a key was not overwritten, its source keeps the old name.")] : [],
     ...result.tooLargeToUndo ? [noUndo()] : result.wrote ? [undo] : earlierOffer());
 }

@@ -15,11 +15,12 @@ import { listOf, showNotice, whileShowing } from "./outcome.js";
 
 /** @type {Record<string, string>} */
 const SKIPPED = {
-  changed: "Skipped, because somebody has changed the key since",
+  changed: "Skipped, because somebody has changed or deleted the key since",
   only_copy: "Skipped, because the source has changed or is gone, so this is the only copy",
   lease_ended: "Skipped, because the lease of the earlier value has ended",
+  lock: "Skipped, because the key belongs to a lock or an election",
   denied: "Skipped, because your user lacks the permission",
-  compacted: "Skipped, because a compaction has removed the earlier value",
+  compacted: "Skipped, because a compaction has removed the earlier value or the history of the key",
   too_large: "Skipped, because the request would be too large",
   unknown: "Skipped, because it is unknown whether the key was written",
 };

@@ -235,7 +235,7 @@ const ACTIONS = {
   copy: ({ key, value }) => copy(key, value),
   download: ({ key, value }) => saveAsFile(key, value),
   delete: ({ key, seen }) => save("keys/delete", key, {}, seen.modified),
-  undelete: ({ key }) => save("keys/restore", key, { revision: deleted?.revision }, 0),
+  undelete: ({ key }) => save("keys/restore", key, { revision: deleted?.revision, deletion: deleted && deleted.revision + 1 }, 0),
   create: ({ key }) => edit(key, {})
 };
 

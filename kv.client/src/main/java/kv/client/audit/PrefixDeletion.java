@@ -7,8 +7,11 @@ import java.util.Comparator;
 import java.util.Optional;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
+import kv.client.leases.LockKeys;
 
 /// A recent deletion of a prefix that can still be undone.
 ///
@@ -21,6 +24,7 @@ public record PrefixDeletion(AuditEntry entry, long missingKeyCount) {
     private static final int MIN_KEY_COUNT = 10;
     /// Maximum number of deletions that are checked for missing keys. Each costs two reads.
     private static final int MAX_CANDIDATES = 3;
+    private static final int SAMPLE_KEY_COUNT = 1_000;
 
     /// Finds the largest recent deletion whose keys have not all been restored.
     ///
@@ -41,17 +45,23 @@ public record PrefixDeletion(AuditEntry entry, long missingKeyCount) {
     }
 
     private static long missing(AuditEntry entry, KeySpace keys) {
-        var count = KeyRange.prefix(ByteString.copyFromUtf8(prefix(entry))).request()
-                .setCountOnly(true);
+        var sample = KeyRange.prefix(ByteString.copyFromUtf8(prefix(entry))).request()
+                .setKeysOnly(true).setLimit(SAMPLE_KEY_COUNT);
         try {
-            return keys.range(count.setRevision(entry.revision() - 1).build()).getCount()
-                    - keys.range(count.clearRevision().build()).getCount();
+            return dataKeyCount(keys, sample.setRevision(entry.revision() - 1))
+                    - dataKeyCount(keys, sample.clearRevision());
         } catch (KvException refusal) {
             if (refusal.code().equals(Optional.of(ErrorCode.COMPACTED))) {
                 return 0;
             }
             throw refusal;
         }
+    }
+
+    /// A revert leaves out the keys of locks, so they do not count, as far as a sample shows them.
+    private static long dataKeyCount(KeySpace keys, RangeRequest.Builder sample) {
+        RangeResponse found = keys.range(sample.build());
+        return found.getCount() - found.getKvsList().stream().filter(LockKeys::matches).count();
     }
 
     private static String prefix(AuditEntry entry) {

@@ -11,9 +11,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,16 +22,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.text.TextFileReader;
+import kv.client.leases.LockKeys;
 
 /// Reads a file that [Export] has written, the output of `get -w jsonl` or `get -w json`, or an
 /// export of Consul. Every error names the line or the key. Used by one thread.
 public final class ExportReader {
 
     private static final int RADIX = 16;
+    /// A rounded id has 17 digits and zeros, and a server's own ids have at least 18.
+    private static final int ROUNDING = 10;
     /// After so many of etcdctl's keys without any value, the file counts as a list of names.
     private static final int MAX_HELD = 10_000;
-    private static final Comparator<ByteString> ORDER =
-            ByteString.unsignedLexicographicalComparator();
     private static final Set<String> FIRST_FIELDS =
             Set.of("kvsh_export", "prefix", "prefix_base64", "revision", "cluster");
     /// The fields that can hold a value. The first that a record has is used.
@@ -48,34 +47,34 @@ public final class ExportReader {
     /// Keys that were read in search of a value.
     private final Queue<KeyValue> held = new ArrayDeque<>();
     private final Map<Long, Long> ttls = new HashMap<>();
+    private final RecordTtls recordTtls;
     private JsonObject ahead;
     private Origin origin = new Origin(ByteString.EMPTY, 0, 0);
     /// Whether the last object of an export has yet to come.
     private boolean open;
-    /// The encoding that the user or the first object has named.
-    private Optional<RecordEncoding> stated;
-    private Optional<RecordEncoding> found = Optional.empty();
+    /// That of records outside a response.
+    private RecordEncoding encoding;
     private boolean hasValues;
     /// Whether the file has a key, or the first object of an export.
     private boolean recognized;
-    /// The warning if the records with Consul's fields may have been meant in another encoding.
-    private Optional<String> consulWarning = Optional.empty();
 
     /// What the first object of an export says.
     private record Origin(ByteString prefix, long revision, long cluster) {
     }
 
-    /// Reads the first object.
+    /// Reads the first object, and takes records as text. [ImportFile] knows better.
     ///
     /// @throws IOException if the file cannot be read or has another format
     public ExportReader(Reader file) throws IOException {
-        this(file, Optional.empty());
+        this(file, RecordEncoding.TEXT, ImportFile.TtlUse.IGNORE);
     }
 
-    /// @param encoding that of records outside an export or a response; empty to detect it
-    public ExportReader(Reader file, Optional<RecordEncoding> encoding) throws IOException {
+    /// @param encoding that of records outside an export or a response
+    ExportReader(Reader file, RecordEncoding encoding, ImportFile.TtlUse ttlUse)
+            throws IOException {
         records = new JsonRecordReader(file, ignored);
-        stated = encoding;
+        recordTtls = new RecordTtls(ttlUse);
+        this.encoding = encoding;
         ahead = records.next();
         if (records.isBlank()) {
             throw new IOException("the file is empty");
@@ -95,7 +94,7 @@ public final class ExportReader {
         }
         recognized = true;
         ignored.add(first, FIRST_FIELDS, this::place);
-        stated = Optional.of(RecordEncoding.TEXT);
+        encoding = RecordEncoding.TEXT;
         origin = new Origin(bytes(first, "prefix").orElse(ByteString.EMPTY),
                 number(first, "revision", 10), number(first, "cluster", RADIX));
     }
@@ -119,14 +118,17 @@ public final class ExportReader {
     /// the file does not say it.
     public OptionalLong ttl(long lease) {
         Long ttl = ttls.get(lease);
-        return ttl == null ? OptionalLong.empty() : OptionalLong.of(ttl);
+        return ttl == null ? recordTtls.seconds(lease) : OptionalLong.of(ttl);
+    }
+
+    /// Whether an id only stands for the field `ttl` of its keys, which need a new lease.
+    boolean isNewLease(long lease) {
+        return recordTtls.seconds(lease).isPresent();
     }
 
     /// Returns sentences about what was read so far, but will not be imported as it may be meant.
-    public List<String> warnings() {
-        List<String> warnings = new ArrayList<>(ignored.warnings());
-        consulWarning.ifPresent(warnings::add);
-        return warnings;
+    List<String> warnings() {
+        return ignored.warnings();
     }
 
     /// Returns the next key; empty at the end.
@@ -146,17 +148,6 @@ public final class ExportReader {
                     + " --keys-only, or add \"value\":\"\" to the first if they are empty");
         }
         return Optional.ofNullable(held.poll());
-    }
-
-    /// Reads to the end of the file, and returns the number of keys on the way.
-    ///
-    /// @throws IOException if the file cannot be read or is damaged
-    public long countRemainingKeys() throws IOException {
-        long count = 0;
-        while (next().isPresent()) {
-            count++;
-        }
-        return count;
     }
 
     private Optional<KeyValue> read() throws IOException {
@@ -202,98 +193,43 @@ public final class ExportReader {
         return Optional.empty();
     }
 
-    /// Returns all keys in their order. Errors are [UncheckedIOException]s.
-    public Iterator<KeyValue> keys() {
-        return new Iterator<>() {
-
-            private KeyValue last = KeyValue.getDefaultInstance();
-            private Optional<KeyValue> next = read();
-
-            private Optional<KeyValue> read() {
-                try {
-                    Optional<KeyValue> pair = ExportReader.this.next();
-                    if (pair.isPresent() && ORDER.compare(
-                            pair.get().getKey(), last.getKey()) <= 0) {
-                        throw new IOException("the keys are not in their order" + place());
-                    }
-                    if (pair.isPresent() && !pair.get().getKey().startsWith(prefix())) {
-                        throw new IOException("a key does not begin with the prefix" + place());
-                    }
-                    last = pair.orElse(last);
-                    return pair;
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
+    /// Returns the remaining keys. Errors are [UncheckedIOException]s.
+    public Stream<KeyValue> keys() {
+        return Stream.generate(() -> {
+            try {
+                return next();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
-
-            @Override
-            public boolean hasNext() {
-                return next.isPresent();
-            }
-
-            @Override
-            public KeyValue next() {
-                KeyValue pair = next.orElseThrow();
-                next = read();
-                return pair;
-            }
-        };
+        }).takeWhile(Optional::isPresent).map(Optional::orElseThrow);
     }
 
     private KeyValue pair(JsonObject object) throws IOException {
-        RecordEncoding encoding = encoding(object);
-        boolean text = encoding == RecordEncoding.TEXT;
+        OptionalLong newLease = recordTtls.extractLease(object, records);
+        boolean base64 = records.inResponse() || encoding == RecordEncoding.BASE64;
         recognized = true;
-        hasValues |= text || object.has("value");
-        String valueField = VALUE_FIELDS.stream().filter(name -> text && object.has(name))
+        hasValues |= !base64 || object.has("value");
+        String valueField = VALUE_FIELDS.stream().filter(name -> !base64 && object.has(name))
                 .findFirst().orElse("value");
         ignored.add(object, Stream.concat(OTHER_FIELDS.stream(),
                 Stream.of(object.has("key") ? "key" : "key_base64", valueField))
                 .collect(Collectors.toSet()), this::place);
-        return switch (encoding) {
-            case TEXT -> textPair(object);
-            case BASE64 -> base64Pair(object);
-            case CONSUL -> textPair(object).toBuilder()
-                    .setValue(RecordEncoding.decoded(object.get("value")).orElseThrow()).build();
-        };
-    }
-
-    private RecordEncoding encoding(JsonObject object) throws IOException {
-        if (records.inResponse()) {
-            return RecordEncoding.BASE64;
+        KeyValue pair = base64 ? base64Pair(object) : textPair(object);
+        if (!base64 && encoding == RecordEncoding.BASE64_VALUES && valueField.equals("value")) {
+            pair = pair.toBuilder().setValue(RecordEncoding.decoded(object.get("value"))
+                    .orElseThrow(() -> new IOException("a value is not base64" + place()))).build();
         }
-        boolean consul = RecordEncoding.hasConsulFields(object);
-        if (consul && stated.equals(Optional.of(RecordEncoding.BASE64))
-                && !RecordEncoding.hasEncodedKey(object)) {
-            throw new IOException("Consul does not encode its keys" + place()
-                    + ": import its export without --base64");
-        }
-        if (consul && stated.isEmpty() && text(object, "value").isEmpty()) {
-            // A folder of Consul says nothing about the other values.
-            return found.orElse(RecordEncoding.TEXT);
-        }
-        Optional<RecordEncoding> own = stated.or(() -> RecordEncoding.of(object, found));
-        // Only a record with Consul's fields is known to be encoded as the earlier ones of Consul.
-        if (own.isEmpty() || found.isPresent() && !found.equals(own)
-                || own.get() == RecordEncoding.CONSUL && !consul) {
-            throw records.refusal("keys and values may be text or base64: import with --base64 if"
-                    + " both are base64, or with --base64=false if both are text; if only a value"
-                    + " is base64, rename its field to value_base64");
-        }
-        if (stated.isEmpty() && own.get() == RecordEncoding.TEXT
-                && RecordEncoding.mayHaveEncodedValue(object)) {
-            throw records.refusal("another tool has written this record, and its value may be"
-                    + " base64: if so, rename the fields value to value_base64; otherwise import"
-                    + " with --base64=false");
-        }
-        if (consul) {
-            consulWarning = consulWarning.or(() -> own.get().warningAboutConsul(object));
-        }
-        found = own;
-        return own.get();
+        // A lock's key is recognised by its own lease.
+        return newLease.isEmpty() || LockKeys.matches(pair) ? pair
+                : pair.toBuilder().setLease(newLease.getAsLong()).build();
     }
 
     private KeyValue base64Pair(JsonObject object) throws IOException {
+        if (EncodingSurvey.hasConsulFields(object)
+                && !EncodingSurvey.looksEncoded(object.get("key"))) {
+            throw new IOException("Consul does not encode its keys" + place()
+                    + ": import its export without --base64");
+        }
         ByteString key = RecordEncoding.decoded(object.get("key")).orElse(ByteString.EMPTY);
         Optional<ByteString> value = object.has("value")
                 ? RecordEncoding.decoded(object.get("value")) : Optional.of(ByteString.EMPTY);
@@ -303,7 +239,16 @@ public final class ExportReader {
             throw records.refusal("a key needs a name and a value in base64");
         }
         return KeyValue.newBuilder().setKey(key).setValue(value.get())
-                .setLease(number(object, "lease", 10)).build();
+                .setLease(unrounded(number(object, "lease", 10), key)).build();
+    }
+
+    /// jq 1.6 and JavaScript round large numbers, which would hide that a key belongs to a lock.
+    private static long unrounded(long lease, ByteString key) {
+        String name = key.toStringUtf8();
+        String end = name.substring(name.lastIndexOf('/') + 1);
+        long named = end.matches("[0-7][0-9a-f]{15}|[0-9a-f]{1,15}") ? Long.parseLong(end, RADIX)
+                : lease;
+        return (double) named == (double) lease && lease % ROUNDING == 0 ? named : lease;
     }
 
     private KeyValue textPair(JsonObject object) throws IOException {

@@ -51,8 +51,7 @@ final class IgnoredFields {
     /// Returns a sentence for each field.
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        lines.forEach((name, line) -> warnings.add("The field " + name + line + " is ignored"
-                + (name.equalsIgnoreCase("\"ttl\"") ? ": it makes no key expire." : ".")));
+        lines.forEach((name, line) -> warnings.add("The field " + name + line + " is ignored."));
         if (hasMore) {
             warnings.add("Further fields are ignored too.");
         }

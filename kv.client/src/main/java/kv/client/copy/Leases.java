@@ -10,5 +10,8 @@ public interface Leases {
     long ttl(long id);
 
     /// Grants a lease with this id. Does nothing if it exists.
-    void grant(long id, long ttl);
+    ///
+    /// @param id 0 to let the server choose one
+    /// @return the lease's id
+    long grant(long id, long ttl);
 }

@@ -13,7 +13,13 @@ public enum Outcome implements KeyOutcomeCounts.Worded {
     /// The key has a value that must not be replaced. It was left as it is.
     KEPT("kept"),
     /// The lease of the key has ended, so the key was left out.
-    EXPIRED("expired");
+    EXPIRED("expired"),
+    /// The key belongs to a lock or an election, so it was left out.
+    LOCK("lock"),
+    /// Somebody has deleted the key since the export, so it was left out.
+    DELETED("deleted since"),
+    /// The key is missing, and the history no longer shows whether it was deleted since the export.
+    UNKNOWN("maybe deleted");
 
     private final String words;
 
@@ -24,5 +30,10 @@ public enum Outcome implements KeyOutcomeCounts.Worded {
     @Override
     public String words() {
         return words;
+    }
+
+    /// Whether the key is as wanted afterwards.
+    public boolean isDone() {
+        return this == CREATED || this == REPLACED || this == SAME;
     }
 }

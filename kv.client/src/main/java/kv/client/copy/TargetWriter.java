@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -19,6 +20,7 @@ import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.history.LaterDeletions;
 import kv.client.keys.BoundedReads;
 import kv.client.keys.KeySpace;
 import kv.client.keys.WriteCheck;
@@ -40,14 +42,17 @@ final class TargetWriter {
     private final boolean move;
     private final Outcomes outcomes;
     private final UnaryOperator<List<Target>> reread;
+    private final Optional<LaterDeletions> deletions;
     /// The targets of the next transaction, by their keys.
     private final Map<ByteString, Target> batch = new LinkedHashMap<>();
     private int batchBytes;
 
     /// @param move whether to delete the sources
     /// @param reread reads the sources again after they have changed
+    /// @param deletions if present, a key that was deleted after [Target#seen()] is not created
     TargetWriter(KeySpace keys, CopyOptions options, boolean move, Outcomes outcomes,
-            UnaryOperator<List<Target>> reread) {
+            UnaryOperator<List<Target>> reread, Optional<LaterDeletions> deletions) {
+        this.deletions = deletions;
         this.keys = keys;
         this.options = options;
         this.move = move;
@@ -107,25 +112,51 @@ final class TargetWriter {
         TxnRequest.Builder request = TxnRequest.newBuilder();
         BoundedReads.each(keys, targets.stream().map(Target::key).toList(), now -> {
             Target target = targets.get(found.size());
-            Outcome outcome = target.outcome(now);
+            Outcome outcome = outcome(target, now);
             found.add(outcome);
-            if (outcome != Outcome.KEPT && (outcome != Outcome.SAME || deletesSource(target))) {
+            if (outcome.isDone() && (outcome != Outcome.SAME || move)) {
                 change(target, now, outcome, request);
                 writes.add(new KeyWrite(target.key(), outcome, now.getModRevision()));
             }
         });
+        Set<ByteString> takenBack = Set.of();
         if (options.dryRun()) {
             WriteCheck.run(request.getSuccessList(), keys::txn);
-        } else if (!writes.isEmpty() && !commit(request.build(), writes)) {
-            return false;
+        } else {
+            OptionalLong revision =
+                    writes.isEmpty() ? OptionalLong.of(0) : commit(request.build(), writes);
+            if (revision.isEmpty()) {
+                return false;
+            }
+            takenBack = takeBack(revision.getAsLong(), writes);
         }
         for (int i = 0; i < targets.size(); i++) {
-            outcomes.add(found.get(i), targets.get(i).key());
+            ByteString key = targets.get(i).reportedKey();
+            outcomes.add(takenBack.contains(key) ? Outcome.DELETED : found.get(i), key);
         }
         return true;
     }
 
-    private boolean commit(TxnRequest request, List<KeyWrite> writes) {
+    private Outcome outcome(Target target, KeyValue now) {
+        Outcome outcome = target.outcome(now);
+        if (outcome != Outcome.CREATED || deletions.isEmpty()) {
+            return outcome;
+        }
+        return switch (deletions.get().after(target.key(), target.seen())) {
+            case NO -> outcome;
+            case YES -> Outcome.DELETED;
+            case UNKNOWN -> Outcome.UNKNOWN;
+        };
+    }
+
+    private Set<ByteString> takeBack(long revision, List<KeyWrite> writes) {
+        return deletions.map(later -> later.takeBack(revision, writes.stream()
+                .filter(write -> write.outcome() == Outcome.CREATED).map(KeyWrite::key).toList()))
+                .orElse(Set.of());
+    }
+
+    /// Returns the revision of the transaction; empty if one of its keys has changed.
+    private OptionalLong commit(TxnRequest request, List<KeyWrite> writes) {
         TxnResponse response;
         try {
             response = keys.txn(request);
@@ -135,20 +166,18 @@ final class TargetWriter {
             }
             throw failure;
         }
-        if (response.getSucceeded()) {
-            outcomes.onTransaction(writes, OptionalLong.of(response.getHeader().getRevision()));
+        if (!response.getSucceeded()) {
+            return OptionalLong.empty();
         }
-        return response.getSucceeded();
-    }
-
-    private boolean deletesSource(Target target) {
-        return move && !target.source().getKey().isEmpty();
+        OptionalLong revision = OptionalLong.of(response.getHeader().getRevision());
+        outcomes.onTransaction(writes, revision);
+        return revision;
     }
 
     private void change(
             Target target, KeyValue now, Outcome outcome, TxnRequest.Builder request) {
         request.addCompare(unchanged(target.key(), now.getModRevision()));
-        if (!target.source().getKey().isEmpty()) {
+        if (move) {
             request.addCompare(
                     unchanged(target.source().getKey(), target.source().getModRevision()));
         }
@@ -156,7 +185,7 @@ final class TargetWriter {
             request.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
                     .setKey(target.key()).setValue(target.value()).setLease(target.lease())));
         }
-        if (deletesSource(target)) {
+        if (move) {
             request.addSuccess(RequestOp.newBuilder().setRequestDeleteRange(
                     DeleteRangeRequest.newBuilder().setKey(target.source().getKey())));
         }

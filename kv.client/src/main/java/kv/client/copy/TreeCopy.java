@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import kv.api.KvException;
@@ -15,11 +16,12 @@ import kv.client.keys.BoundedReads;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
+import kv.client.leases.LockKeys;
 
 /// Copies or moves keys to other names, several in each transaction. A copy has the keys of one
 /// revision. A move takes the newest value of each key, and also the keys that appear meanwhile.
 /// After an interruption, either can be made again: it skips what is already done. The new keys
-/// have the leases of their sources. Used by one thread.
+/// have the leases of their sources. Keys of [locks][LockKeys] are left out. Used by one thread.
 ///
 /// @param from the beginning of the keys, or one key
 /// @param to replaces it in the new keys
@@ -51,7 +53,7 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
 
     /// Returns the number of keys to copy.
     public long count(KeySpace keys) {
-        return keys.range(sources().setCountOnly(true).build()).getCount();
+        return keys.range(sources().request().setCountOnly(true).build()).getCount();
     }
 
     /// Copies the keys.
@@ -60,18 +62,17 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
     public void run(KeySpace keys, CopyOptions options, Outcomes outcomes) {
         if (move) {
             move(keys, options, new TargetWriter(keys, options, true, outcomes,
-                    changed -> reread(keys, changed, options)));
+                    changed -> reread(keys, changed, options), Optional.empty()));
         } else {
-            copy(keys, options,
-                    new TargetWriter(keys, options, false, outcomes, UnaryOperator.identity()));
+            copy(keys, options, new TargetWriter(
+                    keys, options, false, outcomes, UnaryOperator.identity(), Optional.empty()));
         }
     }
 
     private void copy(KeySpace keys, CopyOptions options, TargetWriter writer) {
-        Iterator<KeyValue> sources = single ? keys.range(sources().build()).getKvsList().iterator()
-                : new PagedRange(keys, from, 0);
+        Iterator<KeyValue> sources = new PagedRange(keys, sources(), 0);
         while (sources.hasNext()) {
-            writer.add(target(sources.next(), options, KeyValue.getDefaultInstance()));
+            writer.add(target(sources.next(), options));
         }
         writer.flush();
     }
@@ -81,7 +82,7 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
     private void move(KeySpace keys, CopyOptions options, TargetWriter writer) {
         long after = 0;
         for (int pass = 0; pass < MAX_PASSES; pass++) {
-            long until = keys.range(sources().setKeysOnly(true).setLimit(1).build())
+            long until = keys.range(sources().request().setKeysOnly(true).setLimit(1).build())
                     .getHeader().getRevision();
             if (!moveCreated(keys, options, writer, after, until) || single || options.dryRun()) {
                 return;
@@ -94,18 +95,18 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
 
     /// Moves the keys that were created between two revisions.
     ///
-    /// @return whether any key was created after the first one
+    /// @return whether any key to move was created after the first one
     private boolean moveCreated(
             KeySpace keys, CopyOptions options, TargetWriter writer, long after, long until) {
         // A transaction compares the source and the target of each key.
         int together = options.maxOperations() / 2;
-        RangeRequest.Builder request = sources().setKeysOnly(true).setLimit(PAGE_KEYS);
+        RangeRequest.Builder request = sources().request().setKeysOnly(true).setLimit(PAGE_KEYS);
         boolean any = false;
         while (true) {
             RangeResponse page = keys.range(request.build());
             List<KeyValue> created = page.getKvsList().stream()
                     .filter(pair -> pair.getCreateRevision() > after).toList();
-            any |= !created.isEmpty();
+            any |= !created.stream().allMatch(LockKeys::matches);
             List<ByteString> due = created.stream()
                     .filter(pair -> pair.getCreateRevision() <= until)
                     .map(KeyValue::getKey).toList();
@@ -138,9 +139,9 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
         return from.concat(target.substring(to.size()));
     }
 
-    /// Creates a request for the keys to copy.
-    public RangeRequest.Builder sources() {
-        return (single ? KeyRange.key(from) : KeyRange.prefix(from)).request();
+    /// The keys to copy.
+    public KeyRange sources() {
+        return single ? KeyRange.key(from) : KeyRange.prefix(from);
     }
 
     /// Reads the sources of a move. Those that no longer exist are left out.
@@ -148,15 +149,15 @@ public record TreeCopy(ByteString from, ByteString to, boolean single, boolean m
             KeySpace keys, List<ByteString> names, CopyOptions options, Consumer<Target> targets) {
         BoundedReads.each(keys, names, source -> {
             if (source.getModRevision() > 0) {
-                targets.accept(target(source, options, source));
+                targets.accept(target(source, options));
             }
         });
     }
 
-    private Target target(KeyValue source, CopyOptions options, KeyValue deleted) {
+    private Target target(KeyValue source, CopyOptions options) {
         // A preview has not shown what a newer source would replace.
         long seen = source.getModRevision() <= options.replaceUpTo() ? options.replaceUpTo() : 0;
-        return new Target(
-                newName(source.getKey()), source.getValue(), source.getLease(), seen, deleted);
+        return new Target(newName(source.getKey()), source.getValue(), source.getLease(), seen,
+                source, false);
     }
 }

@@ -4,8 +4,9 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.leases.LockKeys;
 
-/// Decides which lease a key gets when an earlier value is restored, so that no lock or
+/// Decides which lease a key gets when an earlier value is restored, so that no
 /// registration outlives its owner. A key that has a lease keeps it. Any other key gets its earlier
 /// lease if that lease still exists.
 ///
@@ -13,6 +14,11 @@ import kv.api.pb.mvccpb.KeyValue;
 /// @param restoreWithoutLease whether a deleted key whose lease has ended is restored without a
 ///     lease
 public record LeaseRestorePolicy(LongPredicate leaseExists, boolean restoreWithoutLease) {
+
+    /// Whether a key must not be restored at all, because it belongs to a lock or an election.
+    public static boolean isLock(KeyValue earlier, KeyValue now) {
+        return LockKeys.matches(earlier) || LockKeys.matches(now);
+    }
 
     /// Creates the request that restores a value.
     ///

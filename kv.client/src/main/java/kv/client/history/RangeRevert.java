@@ -6,8 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.Compare;
@@ -28,7 +31,8 @@ import kv.client.keys.PlannedWrite;
 import kv.client.keys.WriteCheck;
 
 /// Undoes the changes that a period of revisions has made to a range of keys. A key that was
-/// changed after the period is left as it is: each write compares the key's revision.
+/// changed after the period is left as it is: each write compares the key's revision, and
+/// [LaterDeletions] guards the missing keys. The keys of locks are never touched.
 ///
 /// The keys at both ends of the period are read in pages and written in many transactions, so
 /// other clients can see a part of the result, and a second run completes an interrupted one. Used
@@ -38,14 +42,19 @@ public final class RangeRevert {
     /// Maximum size of a transaction. Servers accept requests of up to 1.5 MiB.
     private static final int MAX_TXN_BYTES = 1 << 20;
     private static final int MAX_ATTEMPTS = 50;
+    /// The revision of a transaction that counts as done, but has not run.
+    private static final OptionalLong NOT_WRITTEN = OptionalLong.of(0);
 
     private final KeySpace keys;
+    private final ChangeSource changes;
     private final KeyRange range;
     private final RevisionPeriod period;
     private final LeaseRestorePolicy leasePolicy;
     private final int maxOperations;
     private final List<Difference> batch = new ArrayList<>();
     private long batchBytes;
+    /// Those of the current pass; a run must not rely on what its preview has read.
+    private LaterDeletions deletions;
 
     /// What a revert does to a key.
     public enum Effect implements KeyOutcomeCounts.Worded {
@@ -60,7 +69,9 @@ public final class RangeRevert {
         /// The key was changed again after the period, and stays as it is.
         CONFLICT("changed later"),
         /// The key stays deleted, because its lease has ended.
-        EXPIRED("lease ended");
+        EXPIRED("lease ended"),
+        /// The key belongs to a lock or an election, and stays as it is.
+        LOCK("lock");
 
         private final String words;
 
@@ -91,9 +102,10 @@ public final class RangeRevert {
     ///
     /// @param maxOperations maximum number of operations in a transaction
     /// @throws KvException if the server refuses, or the period ends before it begins
-    public RangeRevert(KeySpace keys, KeyRange range, RevisionPeriod period,
+    public RangeRevert(KeySpace keys, ChangeSource changes, KeyRange range, RevisionPeriod period,
             LeaseRestorePolicy leasePolicy, int maxOperations) {
         this.keys = keys;
+        this.changes = changes;
         this.range = range;
         this.leasePolicy = leasePolicy;
         this.maxOperations = maxOperations;
@@ -114,14 +126,14 @@ public final class RangeRevert {
     ///
     /// @param outcomes receives the results in the order of the keys
     public void preview(Consumer<KeyResult> outcomes) {
-        revertInBatches(request -> true, outcomes);
+        revertInBatches(request -> NOT_WRITTEN, outcomes);
     }
 
     /// Like [#preview], but fails where the server would refuse the writes.
     public void rehearse(Consumer<KeyResult> outcomes) {
         revertInBatches(request -> {
             WriteCheck.run(request.getSuccessList(), keys::txn);
-            return true;
+            return NOT_WRITTEN;
         }, outcomes);
     }
 
@@ -132,7 +144,9 @@ public final class RangeRevert {
         revertInBatches(request -> PlannedWrite.commit(keys, request), outcomes);
     }
 
-    private void revertInBatches(Predicate<TxnRequest> write, Consumer<KeyResult> outcomes) {
+    private void revertInBatches(
+            Function<TxnRequest, OptionalLong> write, Consumer<KeyResult> outcomes) {
+        deletions = new LaterDeletions(keys, changes, range, period.to());
         TreeDiff.compare(tree(period.from()), tree(period.to()), RangeRevert::same, difference -> {
             long bytes = difference.name().size() + difference.from().getSerializedSize()
                     + difference.to().getSerializedSize();
@@ -153,7 +167,7 @@ public final class RangeRevert {
         return one.getValue().equals(other.getValue()) && one.getLease() == other.getLease();
     }
 
-    private void endBatch(Predicate<TxnRequest> write, Consumer<KeyResult> outcomes) {
+    private void endBatch(Function<TxnRequest, OptionalLong> write, Consumer<KeyResult> outcomes) {
         for (int attempt = 0; !batch.isEmpty(); attempt++) {
             if (attempt == MAX_ATTEMPTS) {
                 throw new KvException(StatusCode.ABORTED, "other clients change these keys too"
@@ -161,11 +175,26 @@ public final class RangeRevert {
             }
             TxnRequest.Builder request = TxnRequest.newBuilder();
             List<KeyResult> planned = plan(request);
-            if (request.getSuccessCount() == 0 || write.test(request.build())) {
+            OptionalLong revision =
+                    request.getSuccessCount() == 0 ? NOT_WRITTEN : write.apply(request.build());
+            if (revision.isPresent()) {
                 batch.clear();
                 batchBytes = 0;
-                planned.forEach(outcomes);
+                try {
+                    takeBack(revision.getAsLong(), planned);
+                } finally {
+                    planned.forEach(outcomes);
+                }
             }
+        }
+    }
+
+    private void takeBack(long revision, List<KeyResult> results) {
+        if (revision > 0) {
+            Set<ByteString> deleted = deletions.takeBack(revision, results.stream()
+                    .filter(one -> one.effect() == Effect.RESTORED).map(KeyResult::key).toList());
+            results.replaceAll(one -> !deleted.contains(one.key()) ? one
+                    : new KeyResult(Effect.CONFLICT, one.key(), one.earlier(), one.now()));
         }
     }
 
@@ -183,10 +212,14 @@ public final class RangeRevert {
         return planned;
     }
 
-    private static Effect plan(Difference difference, KeyValue now, LeaseRestorePolicy leases,
+    private Effect plan(Difference difference, KeyValue now, LeaseRestorePolicy leases,
             TxnRequest.Builder request) {
         boolean exists = now.getModRevision() != 0;
-        boolean untouched = now.getModRevision() == difference.to().getModRevision();
+        if (LeaseRestorePolicy.isLock(difference.from(), now)) {
+            return Effect.LOCK;
+        }
+        boolean untouched = now.getModRevision() == difference.to().getModRevision()
+                && (exists || !wasDeletedLater(difference.name()));
         if (!untouched) {
             boolean back = difference.added()
                     ? !exists : exists && now.getValue().equals(difference.from().getValue());
@@ -209,5 +242,13 @@ public final class RangeRevert {
         request.addSuccess(undo).addCompare(Compare.newBuilder().setKey(difference.name())
                 .setTarget(Compare.CompareTarget.MOD).setModRevision(now.getModRevision()));
         return difference.added() ? Effect.DELETED : exists ? Effect.REVERTED : Effect.RESTORED;
+    }
+
+    private boolean wasDeletedLater(ByteString key) {
+        LaterDeletions.Answer answer = deletions.after(key, period.to());
+        if (answer == LaterDeletions.Answer.UNKNOWN) {
+            throw new KvException(ErrorCode.COMPACTED);
+        }
+        return answer == LaterDeletions.Answer.YES;
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import kv.api.ErrorCode;
@@ -13,6 +14,9 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.client.copy.Outcome;
+import kv.client.copy.TreeCopy;
+import kv.client.history.ChangeSource;
+import kv.client.history.LaterDeletions;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PlannedWrite;
@@ -28,8 +32,8 @@ import kv.client.undo.Journal.Entry;
 /// @param effects receives the effect on each key, after its transaction. A renamed key has its new
 ///     name. If the keys of a deleted range cannot be listed, it receives the range's start.
 ///     Each run has the same order
-public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExists, boolean dryRun,
-        BiConsumer<UndoEffect, ByteString> effects) {
+public record ActionUndo(KeySpace keys, ChangeSource changes, Journal journal,
+        LongPredicate leaseExists, boolean dryRun, BiConsumer<UndoEffect, ByteString> effects) {
 
     /// A key may need two operations, and servers accept 128 in a transaction.
     private static final int BATCH_KEYS = 64;
@@ -45,13 +49,19 @@ public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExis
     ///
     /// @throws KvException if the cluster fails; a second run undoes the rest
     public void run() {
-        undoInBatches(journal.entries());
+        // Of these actions, only a rename has deleted keys: its sources.
+        KeyRange sources = journal.copy().map(TreeCopy::sources)
+                .orElse(KeyRange.prefix(ByteString.EMPTY));
+        long start = journal.entries().stream().mapToLong(Entry::after)
+                .filter(revision -> revision != Journal.UNKNOWN).min().orElse(0);
+        undoInBatches(journal.entries(), new LaterDeletions(keys, changes, sources, start));
         journal.deletions().forEach(this::undoDeletion);
     }
 
     private void undoDeletion(Deletion deletion) {
         KeyRange range = deletion.range();
         long before = deletion.revision() - 1;
+        var later = new LaterDeletions(keys, changes, range, deletion.revision());
         RangeRequest.Builder request =
                 range.request().setRevision(before).setKeysOnly(true).setLimit(PAGE_KEYS);
         while (true) {
@@ -67,8 +77,8 @@ public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExis
                 effects.accept(UndoEffect.CHANGED, range.start());
                 return;
             }
-            undoInBatches(page.getKvsList().stream()
-                    .map(pair -> new Entry(pair.getKey(), Outcome.REPLACED, before, 0)).toList());
+            undoInBatches(page.getKvsList().stream().map(pair -> new Entry(
+                    pair.getKey(), Outcome.REPLACED, before, 0, before + 1)).toList(), later);
             if (!page.getMore()) {
                 return;
             }
@@ -76,7 +86,7 @@ public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExis
         }
     }
 
-    private void undoInBatches(Iterable<Entry> entries) {
+    private void undoInBatches(Iterable<Entry> entries, LaterDeletions later) {
         List<Entry> batch = new ArrayList<>();
         for (Entry entry : entries) {
             if (entry.revision() == Journal.UNKNOWN) {
@@ -85,28 +95,28 @@ public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExis
             }
             if (batch.size() == BATCH_KEYS
                     || !batch.isEmpty() && batch.getFirst().before() != entry.before()) {
-                undoOrSplit(batch);
+                undoOrSplit(batch, later);
                 batch.clear();
             }
             batch.add(entry);
         }
         if (!batch.isEmpty()) {
-            undoOrSplit(batch);
+            undoOrSplit(batch, later);
         }
     }
 
     /// A refusal does not say which key has caused it.
-    private void undoOrSplit(List<Entry> batch) {
+    private void undoOrSplit(List<Entry> batch, LaterDeletions later) {
         try {
-            UndoTransaction done = undoTogether(batch);
+            UndoTransaction done = undoTogether(batch, later);
             batch.forEach(entry -> effects.accept(done.effectOn(entry.key()), entry.key()));
         } catch (KvException refusal) {
             UndoEffect effect = effectOf(refusal);
             if (batch.size() == 1) {
                 effects.accept(effect, batch.getFirst().key());
             } else {
-                undoOrSplit(batch.subList(0, batch.size() / 2));
-                undoOrSplit(batch.subList(batch.size() / 2, batch.size()));
+                undoOrSplit(batch.subList(0, batch.size() / 2), later);
+                undoOrSplit(batch.subList(batch.size() / 2, batch.size()), later);
             }
         }
     }
@@ -115,10 +125,10 @@ public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExis
         return refusal.code().map(REFUSALS::get).orElseThrow(() -> refusal);
     }
 
-    private UndoTransaction undoTogether(List<Entry> batch) {
+    private UndoTransaction undoTogether(List<Entry> batch, LaterDeletions later) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            var transaction = new UndoTransaction(keys, journal.copy(), leaseExists);
-            if (commit(transaction.plan(batch))) {
+            var transaction = new UndoTransaction(keys, journal.copy(), leaseExists, later);
+            if (commit(transaction, transaction.plan(batch))) {
                 return transaction;
             }
         }
@@ -126,11 +136,16 @@ public record ActionUndo(KeySpace keys, Journal journal, LongPredicate leaseExis
                 + batch.getFirst().key().toStringUtf8() + " and the next ones");
     }
 
-    private boolean commit(TxnRequest request) {
+    private boolean commit(UndoTransaction transaction, TxnRequest request) {
         if (dryRun) {
             WriteCheck.run(request.getSuccessList(), keys::txn);
             return true;
         }
-        return request.getSuccessCount() == 0 || PlannedWrite.commit(keys, request);
+        if (request.getSuccessCount() == 0) {
+            return true;
+        }
+        OptionalLong revision = PlannedWrite.commit(keys, request);
+        revision.ifPresent(transaction::onCommit);
+        return revision.isPresent();
     }
 }

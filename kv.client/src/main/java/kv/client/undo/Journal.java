@@ -42,7 +42,8 @@ public final class Journal {
     /// @param outcome `REPLACED` also for a deleted key
     /// @param before the store's revision before the first write of the key
     /// @param revision the key's revision after the action: 0 for a deleted key, or [#UNKNOWN]
-    record Entry(ByteString key, Outcome outcome, long before, long revision) {
+    /// @param after the revision of the action's last transaction with the key
+    record Entry(ByteString key, Outcome outcome, long before, long revision, long after) {
     }
 
     private Journal(Optional<TreeCopy> copy, List<Deletion> deletions) {
@@ -96,8 +97,8 @@ public final class Journal {
             // A copy, because the name may share the bytes of a whole response.
             ByteString key = ByteString.copyFrom(write.key().toByteArray());
             sizeBytes += bytesFor(key);
-            long after = unchanged ? write.earlierRevision() : at;
-            entries.merge(key, new Entry(key, write.outcome(), at - 1, after),
+            long left = unchanged ? write.earlierRevision() : at;
+            entries.merge(key, new Entry(key, write.outcome(), at - 1, left, at),
                     (first, again) -> merged(first, again, write.earlierRevision()));
         }
         if (!isComplete()) {
@@ -109,8 +110,8 @@ public final class Journal {
     private static Entry merged(Entry first, Entry again, long revisionBetween) {
         boolean asOne = revisionBetween == first.revision()
                 && (first.outcome() != Outcome.SAME || again.outcome() == Outcome.SAME);
-        return asOne
-                ? new Entry(first.key(), first.outcome(), first.before(), again.revision()) : again;
+        return !asOne ? again : new Entry(
+                first.key(), first.outcome(), first.before(), again.revision(), again.after());
     }
 
     /// Whether all writes fit, so that the action can be undone.

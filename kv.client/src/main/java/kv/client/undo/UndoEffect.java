@@ -16,9 +16,11 @@ public enum UndoEffect implements KeyOutcomeCounts.Worded {
     ONLY_COPY("only copy"),
     /// The lease of the earlier value has ended.
     LEASE_ENDED("lease ended"),
+    /// The key belongs to a lock or an election.
+    LOCK("lock"),
     /// The user may not read or write the key.
     DENIED("denied"),
-    /// A compaction has removed the earlier value.
+    /// A compaction has removed the earlier value, or the history of a renamed key's old name.
     COMPACTED("compacted"),
     /// The key's values do not fit into one transaction.
     TOO_LARGE("too large"),

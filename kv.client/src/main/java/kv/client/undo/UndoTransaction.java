@@ -18,8 +18,10 @@ import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.client.copy.Outcome;
 import kv.client.copy.TreeCopy;
+import kv.client.history.LaterDeletions;
 import kv.client.keys.BoundedReads;
 import kv.client.keys.KeySpace;
+import kv.client.leases.LockKeys;
 import kv.client.undo.Journal.Entry;
 
 /// Plans the transaction that undoes some entries of a journal. Used once, by one thread.
@@ -31,6 +33,9 @@ final class UndoTransaction {
     private final KeySpace keys;
     private final Optional<TreeCopy> copy;
     private final LongPredicate leaseExists;
+    private final LaterDeletions later;
+    /// The missing keys that the transaction creates, by their names.
+    private final Map<ByteString, Untouched> revived = new HashMap<>();
     private final Map<Long, Boolean> knownLeases = new HashMap<>();
     private final Map<ByteString, UndoEffect> effects = new HashMap<>();
     private final Map<ByteString, Long> sourceRevisions = new HashMap<>();
@@ -43,7 +48,9 @@ final class UndoTransaction {
     private record Untouched(Entry entry, KeyValue now) {
     }
 
-    UndoTransaction(KeySpace keys, Optional<TreeCopy> copy, LongPredicate leaseExists) {
+    UndoTransaction(KeySpace keys, Optional<TreeCopy> copy, LongPredicate leaseExists,
+            LaterDeletions later) {
+        this.later = later;
         this.keys = keys;
         this.copy = copy;
         this.leaseExists = leaseExists;
@@ -64,6 +71,25 @@ final class UndoTransaction {
         }
         undoReplaced(replaced, entries.getFirst().before());
         return request.build();
+    }
+
+    /// Takes back the undo of keys that somebody has deleted after the plan was made.
+    void onCommit(long revision) {
+        later.takeBack(revision, revived.keySet(), name -> redo(revived.get(name), revision))
+                .forEach(name -> effects.put(revived.get(name).entry().key(), UndoEffect.CHANGED));
+    }
+
+    /// A key that has been moved back must get its new name again, or its value would be lost.
+    private TxnRequest redo(Untouched moved, long undoRevision) {
+        Entry entry = moved.entry();
+        if (!isMove()) {
+            return TxnRequest.getDefaultInstance();
+        }
+        return TxnRequest.newBuilder().addCompare(hasRevision(entry.key(),
+                        entry.outcome() == Outcome.CREATED ? 0
+                                : entry.outcome() == Outcome.SAME ? entry.revision()
+                                : undoRevision))
+                .addSuccess(putOf(entry.key(), moved.now())).build();
     }
 
     /// What the planned transaction does to a key.
@@ -126,13 +152,20 @@ final class UndoTransaction {
     /// @param earlier the value that the action has replaced or deleted
     private void undo(Untouched untouched, Optional<KeyValue> earlier) {
         ByteString key = untouched.entry().key();
-        long lease = earlier.map(KeyValue::getLease).orElse(0L);
-        if (lease != 0 && !knownLeases.computeIfAbsent(lease, leaseExists::test)) {
-            effects.put(key, UndoEffect.LEASE_ENDED);
+        Optional<ByteString> missing = isMove() ? copy.map(names -> names.oldName(key))
+                : Optional.of(key).filter(name -> untouched.entry().revision() == 0);
+        Optional<UndoEffect> obstacle = earlier.filter(LockKeys::matches)
+                .map(lock -> UndoEffect.LOCK)
+                .or(() -> missing.flatMap(name -> laterDeletion(name, untouched.entry())))
+                .or(() -> earlier.filter(this::hasEndedLease).map(one -> UndoEffect.LEASE_ENDED));
+        if (obstacle.isPresent()) {
+            effects.put(key, obstacle.get());
             return;
         }
-        requireRevision(key, untouched.entry().revision());
-        copy.ifPresent(names -> requireRevision(names.oldName(key), sourceRevisions.get(key)));
+        missing.ifPresent(name -> revived.put(name, untouched));
+        request.addCompare(hasRevision(key, untouched.entry().revision()));
+        copy.ifPresent(names ->
+                request.addCompare(hasRevision(names.oldName(key), sourceRevisions.get(key))));
         if (isMove()) {
             put(copy.orElseThrow().oldName(key), untouched.now());
         }
@@ -145,9 +178,22 @@ final class UndoTransaction {
                 : earlier.isPresent() ? UndoEffect.RESTORED : UndoEffect.DELETED);
     }
 
-    private void requireRevision(ByteString key, long revision) {
-        request.addCompare(Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.MOD)
-                .setModRevision(revision));
+    private Optional<UndoEffect> laterDeletion(ByteString name, Entry entry) {
+        return switch (later.after(name, entry.after())) {
+            case NO -> Optional.empty();
+            case YES -> Optional.of(UndoEffect.CHANGED);
+            case UNKNOWN -> Optional.of(UndoEffect.COMPACTED);
+        };
+    }
+
+    private boolean hasEndedLease(KeyValue pair) {
+        return pair.getLease() != 0
+                && !knownLeases.computeIfAbsent(pair.getLease(), leaseExists::test);
+    }
+
+    private static Compare hasRevision(ByteString key, long revision) {
+        return Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.MOD)
+                .setModRevision(revision).build();
     }
 
     private void put(ByteString key, KeyValue pair) {
@@ -156,7 +202,11 @@ final class UndoTransaction {
         if (!first && putBytes > MAX_BYTES) {
             throw new KvException(ErrorCode.REQUEST_TOO_LARGE);
         }
-        request.addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
-                .setKey(key).setValue(pair.getValue()).setLease(pair.getLease())));
+        request.addSuccess(putOf(key, pair));
+    }
+
+    private static RequestOp putOf(ByteString key, KeyValue pair) {
+        return RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder()
+                .setKey(key).setValue(pair.getValue()).setLease(pair.getLease())).build();
     }
 }

@@ -2,6 +2,7 @@ package kv.client.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.protobuf.ByteString;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.pb.mvccpb.KeyValue;
 import kv.client.keys.KeySpace;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +23,7 @@ class PrefixDeletionTest implements KeySpace {
 
     private long keysNow;
     private boolean compacted;
+    private List<KeyValue> sampleBefore = List.of();
 
     @Override
     public RangeResponse range(RangeRequest request) {
@@ -28,7 +31,7 @@ class PrefixDeletionTest implements KeySpace {
             throw new KvException(ErrorCode.COMPACTED);
         }
         return RangeResponse.newBuilder().setCount(request.getRevision() == 7 ? 30 : keysNow)
-                .build();
+                .addAllKvs(request.getRevision() == 7 ? sampleBefore : List.of()).build();
     }
 
     @Override
@@ -56,6 +59,14 @@ class PrefixDeletionTest implements KeySpace {
         assertEquals(sentence + " Still missing: 10.", find(trail).orElseThrow().sentence());
         keysNow = 30;
         assertEquals(Optional.empty(), find(trail));
+    }
+
+    @Test
+    void doesNotMissTheKeysOfLocks() {
+        keysNow = 29;
+        sampleBefore = List.of(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("/app/lock/1"))
+                .setLease(1).build());
+        assertEquals(Optional.empty(), find(entry("/app/*", 30, 1)));
     }
 
     @Test

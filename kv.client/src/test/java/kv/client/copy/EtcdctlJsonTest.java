@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.StringReader;
-import java.util.ArrayList;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,14 +24,8 @@ class EtcdctlJsonTest {
     private static final String BARE = "{'key':'L2Ji','value':'cmVk'}";
 
     private static List<String> read(String file, RecordEncoding... stated) throws IOException {
-        var reader = new ExportReader(
-                new StringReader(file.replace('\'', '"')), Stream.of(stated).findFirst());
-        List<String> pairs = new ArrayList<>();
-        for (var pair = reader.next(); pair.isPresent(); pair = reader.next()) {
-            pairs.add(pair.get().getKey().toStringUtf8() + "="
-                    + pair.get().getValue().toStringUtf8() + " " + pair.get().getLease());
-        }
-        return pairs;
+        return TestFiles.of(file, stated).reader().keys().map(pair -> pair.getKey().toStringUtf8()
+                + "=" + pair.getValue().toStringUtf8() + " " + pair.getLease()).toList();
     }
 
     private static void assertRefused(String reason, String file) {
@@ -50,8 +44,22 @@ class EtcdctlJsonTest {
     void recordsOfKvshStayText() throws IOException {
         assertEquals(List.of("L2Ji=cmVk 22"), read(RED.replace("16", "'16'")));
         assertEquals(List.of("L2Ji=cmVk 0"), read("{'kvsh_export':1}" + BARE));
-        assertEquals(List.of("name=true 0", "L2Ji=cmVk 0"),
-                read("{'key':'name','value':'true'}" + BARE));
+        assertEquals(List.of("name=on 0", "L2Ji=cmVk 0"),
+                read("{'key':'name','value':'on'}" + BARE));
+    }
+
+    @Test
+    void aBinaryKeyAtTheStartDoesNotDecide() throws IOException {
+        assertEquals(List.of("\0\0\1= 0", "/bb=red 16"), read(EMPTY.replace("L2E=", "AAAB") + RED));
+    }
+
+    @Test
+    void aLockKeepsItsLeaseIfJqHasRoundedIt() throws IOException {
+        String key = "job/694d81a1b2c3d4e5";
+        String encoded = Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.UTF_8));
+        assertEquals(List.of(key + "=red " + 0x694d81a1b2c3d4e5L), read(RED.replace("L2Ji", encoded)
+                .replace(":16", ":" + BigDecimal.valueOf((double) 0x694d81a1b2c3d4e5L)
+                        .toPlainString())));
     }
 
     @Test
@@ -75,17 +83,16 @@ class EtcdctlJsonTest {
 
     @Test
     void refusesRecordsOfOtherToolsWhoseValueMayBeEncoded() throws IOException {
-        for (String value : List.of("cmVk", "MQ==", "AAECAwQF")) {
+        for (String value : List.of("cmVk", "MQ==", "AAECAwQFBgcICQoLDA0O")) {
             for (String key : List.of("'app/db','index':0", "'config/shop/data','index':0",
                     "'/bb'," + REVISIONS)) {
-                assertRefused("value_base64", "{'key':'a/b','flags':0,'value':''}"
+                assertRefused("--base64-values", "{'key':'a/b','flags':0,'value':''}"
                         + "{'key':" + key + ",'value':'" + value + "'}");
             }
         }
         String consul = "{'key':'app/db','flags':0,'value':'cmVk'}";
         assertEquals(List.of("app/db=red 0"), read(consul.replace("value", "value_base64")));
         assertEquals(List.of("app/db=cmVk 0"), read(consul, RecordEncoding.TEXT));
-        assertEquals(List.of("app/db=true 0"), read(consul.replace("cmVk", "true")));
     }
 
     @Test

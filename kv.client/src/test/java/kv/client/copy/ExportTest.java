@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.text.TextFileReader;
+import kv.client.copy.ImportFile.TtlUse;
 import kv.client.keys.MemoryKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,10 @@ class ExportTest {
             {"key":"a/6","value":"{\\"a\\": 1}"}
             {"end":true}
             """;
+    /// An export of `a` and `b`, to which a user has added two keys.
+    private static final String EDITED = "{'kvsh_export':1,'revision':2,'cluster':'7'}"
+            + "{'key':'a','value':'edited'}{'lease':'1f','ttl':60}"
+            + "{'key':'b','lease':'1f','value':'2'}{'key':'c','value':'3'}{'key':'d','value':'4'}";
 
     private final MemoryKeys keys = new MemoryKeys();
     private final TreeMap<Long, Long> granted = new TreeMap<>();
@@ -49,8 +55,10 @@ class ExportTest {
         }
 
         @Override
-        public void grant(long id, long ttl) {
-            granted.put(id, ttl);
+        public long grant(long id, long ttl) {
+            long chosen = id == 0 ? 100 + granted.size() : id;
+            granted.put(chosen, ttl);
+            return chosen;
         }
     };
 
@@ -59,10 +67,17 @@ class ExportTest {
                 .setLease(lease).build();
     }
 
+    private Import importer(CopyOptions options, boolean permanent) {
+        return new Import(keys, leases, options, permanent,
+                (outcome, key) -> outcomes.add(outcome + " " + key.toStringUtf8()));
+    }
+
     private void load(String file, CopyOptions options) throws IOException {
-        new Import(keys, leases, options, false, (outcome, key) ->
-                outcomes.add(outcome + " " + key.toStringUtf8()))
-                .run(new ExportReader(new StringReader(file)), true);
+        importer(options, false).run(TestFiles.of(file));
+    }
+
+    private void update(String file, CopyOptions options) throws IOException {
+        importer(options, false).update(TestFiles.of(file), keys);
     }
 
     @Test
@@ -127,15 +142,69 @@ class ExportTest {
                 {"key":"b","value":"edited"}
                 {"key":"c","value":"3"}""";
         keys.put("a=1", "b=2").put("b=later");
-        load(file, new CopyOptions(false, true, 128));
+        update(file, new CopyOptions(false, true, 128));
         assertEquals(List.of("a=1", "b=later"), keys.texts());
-        load(file, DEFAULT);
+        update(file, DEFAULT);
         assertEquals(List.of("a=edited", "b=later", "c=3"), keys.texts());
-        load(file, DEFAULT);
+        update(file, DEFAULT);
         assertEquals(List.of("REPLACED a", "KEPT b", "CREATED c", "REPLACED a", "KEPT b",
                 "CREATED c", "SAME a", "KEPT b", "SAME c"), outcomes);
         load(file, new CopyOptions(true, false, 128));
         assertEquals(List.of("a=edited", "b=edited", "c=3"), keys.texts());
+    }
+
+    @Test
+    void anUpdateBringsBackNeitherADeletedKeyNorItsLease() throws IOException {
+        keys.put("a=1", "b=2").delete("b");
+        keys.beforeTransaction(2, () -> keys.put("d=theirs").delete("d"));
+        update(EDITED, DEFAULT);
+        assertEquals(List.of("REPLACED a", "DELETED b", "CREATED c", "DELETED d"), outcomes);
+        assertEquals(List.of("a=edited", "c=3"), keys.texts());
+        assertEquals(0, granted.size());
+    }
+
+    @Test
+    void anUpdateCreatesNoKeyIfACompactionHidesTheDeletions() throws IOException {
+        keys.put("a=1", "b=2").delete("b").put("x=1").compactChanges();
+        update(EDITED, DEFAULT);
+        assertEquals(List.of("REPLACED a", "UNKNOWN b", "UNKNOWN c", "UNKNOWN d"), outcomes);
+        assertEquals(List.of("a=edited", "x=1"), keys.texts());
+    }
+
+    @Test
+    void anUpdateNeedsAnExportOfThisCluster() {
+        keys.put("x=1");
+        for (String foreign : List.of(EDITED.replace("'7'", "'8'"), EDITED.replace(":2,", ":9,"),
+                "{'key':'a','value':'1'}")) {
+            assertThrows(IOException.class, () -> update(foreign, DEFAULT));
+        }
+        assertEquals(List.of("x=1"), keys.texts());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theKeyOfALockIsLeftOutWhetherOrNotItsLeaseLives(boolean permanent) throws IOException {
+        importer(DEFAULT, permanent).run(TestFiles.of("{'lease':'1f','ttl':60}"
+                + "{'key':'job/1f','lease':'1f','value':''}"
+                + "{'key':'job/20','lease':'20','value':'','ttl':5}", TtlUse.APPLY));
+        assertEquals(List.of("LOCK job/1f", "LOCK job/20"), outcomes);
+        assertEquals(List.of(), keys.texts());
+        assertEquals(0, granted.size());
+    }
+
+    @Test
+    void keysWithATimeToLiveGetLeasesOnRequest() throws IOException {
+        String file = "{'key':'a','value':'1','ttl':60}{'key':'b','value':'2','ttl':'1m'}"
+                + "{'key':'c','value':'3','ttl':5}{'key':'d','value':'4','ttl':0}";
+        importer(DEFAULT, false).run(TestFiles.of(file, TtlUse.APPLY));
+        assertEquals(List.of(60L, 60L, 5L, 0L), Stream.of("a", "b", "c", "d")
+                .map(key -> granted.getOrDefault(keys.get(key).getLease(), 0L)).toList());
+        assertEquals(2, granted.size());
+
+        outcomes.clear();
+        importer(DEFAULT, false).run(TestFiles.of(file, TtlUse.APPLY));
+        assertEquals(List.of("SAME a", "SAME b", "SAME c", "SAME d"), outcomes);
+        assertThrows(IOException.class, () -> TestFiles.of(file.replace("1m", "x"), TtlUse.APPLY));
     }
 
     @Test

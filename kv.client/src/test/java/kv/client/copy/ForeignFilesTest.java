@@ -1,12 +1,11 @@
 package kv.client.copy;
 
+import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.StringReader;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Files of other tools are read rightly, or get a warning or a refusal.
 class ForeignFilesTest {
@@ -26,15 +26,9 @@ class ForeignFilesTest {
 
     /// Returns the keys with their values, and then the warnings.
     private static List<String> read(String file, RecordEncoding... stated) throws IOException {
-        var reader = new ExportReader(
-                new StringReader(file.replace('\'', '"')), Stream.of(stated).findFirst());
-        List<String> lines = new ArrayList<>();
-        for (var pair = reader.next(); pair.isPresent(); pair = reader.next()) {
-            lines.add(pair.get().getKey().toStringUtf8() + "="
-                    + pair.get().getValue().toStringUtf8());
-        }
-        lines.addAll(reader.warnings());
-        return lines;
+        ImportFile checked = TestFiles.of(file, stated);
+        return Stream.concat(checked.reader().keys().map(pair -> pair.getKey().toStringUtf8() + "="
+                + pair.getValue().toStringUtf8()), checked.warnings().stream()).toList();
     }
 
     private static String refusal(String file, RecordEncoding... stated) {
@@ -56,31 +50,95 @@ class ForeignFilesTest {
     }
 
     @Test
+    void aBinaryValueAtTheStartDoesNotDecide() throws IOException {
+        assertEquals(List.of("a=\1\2\3", "config/shop/data=port: 80"),
+                read("{'key':'a','flags':0,'value':'AQID'}" + CONSUL));
+    }
+
+    private static String withValues(String values) {
+        return Stream.of(values.split(" ")).map(value -> "{'key':'a','value':'" + value + "'}\n")
+                .collect(Collectors.joining());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ZGIuaW50ZXJuYWw=", "cmVk", "AQID MQ==", "true /w==", "MQ== Mg== M!==",
+        "ZGIuaW50\\nZXJuYWw=\\n"})
+    void theUserDecidesAboutValuesThatLookLikeBase64(String values) throws IOException {
+        String file = withValues(values);
+        assertTrue(refusal(file).matches(".*line.*--base64-values.*--base64 .*--base64=false.*"));
+        assertEquals("a=" + values.split(" ")[0].replace("\\n", "\n"),
+                read(file, RecordEncoding.TEXT).getFirst());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "postgres 8080 prod", "MQ== db.internal", "/usr/local/bin/x",
+        "0123456789abcdef0123456789abcdef"})
+    void wordsAreTextAlthoughTheyAreValidBase64(String values) throws IOException {
+        assertEquals(Stream.of(values.split(" ")).map("a="::concat).toList(),
+                read(withValues(values)));
+    }
+
+    @Test
+    void decodesOnlyTheValuesOnRequest() throws IOException {
+        assertEquals(List.of("a=1", "a=db.internal", "b=2"), read(withValues(
+                "MQ== ZGIuaW50\\nZXJuYWw=") + "{'key':'b','value_base64':'Mg=='}",
+                RecordEncoding.BASE64_VALUES));
+        assertEquals("a value is not base64 (line 2)",
+                refusal(withValues("MQ== on"), RecordEncoding.BASE64_VALUES));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'ttl':600", "'TTL':'10m'", "'ttl_seconds':600", "'ttl':-1"})
+    void theUserDecidesAboutATimeToLive(String field) {
+        assertTrue(refusal("{'key':'a','value':'1'}\n{'key':'b','value':'2'," + field + "}")
+                .matches(".*line 2.*--apply-ttl.*--no-leases.*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'key':'c/b','value':'1'}{'key':'c/a','value':'1'} |       | c/   | c/
+            {'key':'c/a','value':'1'}{'key':'d','value':'1'}   |       | ``   | ``
+            {'key':'c/a','value':'1'}{'key':'d','value':'1'}   | c     | c/   | c/
+            {'key':'cd','value':'1'}                           | c     | c    | c
+            {'key':'a','value':'1'}                            | copy/ | ``   | copy/
+            {'kvsh_export':1,'revision':2}{'key':'c/a','value':'1'}  | | ``   | ``
+            {'kvsh_export':1,'prefix':'c/'}{'key':'c/a','value':'1'} | d | c/ | d/
+            """)
+    void aFileIsComparedWithTheKeysThatItStandsFor(
+            String json, String typed, String inFile, String inCluster) throws IOException {
+        ImportFile file = TestFiles.of(json);
+        FileMatch match =
+                typed == null ? FileMatch.of(file) : FileMatch.of(file, copyFromUtf8(typed));
+        assertEquals(new FileMatch(copyFromUtf8(inFile), copyFromUtf8(inCluster)), match);
+        assertTrue(file.sortedKeys(match.inFile()).next().getKey().toStringUtf8()
+                .matches("c/a|cd|a"));
+    }
+
+    @Test
     void neverMisreadsConsulsFieldsInSilence() throws IOException {
         String plain = "{'key':'a','flags':0,'value':'port: 80'}";
         assertEquals(List.of("a=port: 80", UNDECODED), read(plain));
-        assertEquals(List.of("config/shop/data=cG9ydDogODA=", UNDECODED),
-                read(CONSUL, RecordEncoding.TEXT));
+        assertEquals(List.of("config/shop/data=cG9ydDogODA="), read(CONSUL, RecordEncoding.TEXT));
         assertTrue(read("{'key':'db/user','flags':0,'value':'postgres'}").getLast()
-                .contains("some become binary"));
+                .contains("--base64=false"));
         assertEquals(List.of("db/user=postgres"), read("{'key':'db/user','value':'postgres'}"));
         assertTrue(refusal(CONSUL, RecordEncoding.BASE64).contains("without --base64"));
         for (String mixed : List.of(CONSUL + plain, plain + CONSUL, CONSUL + "{'key':'name'}",
                 CONSUL + "{'key':'name','value':'true'}")) {
-            assertTrue(refusal(mixed).contains("value_base64"), mixed);
+            assertTrue(refusal(mixed).contains("--base64-values"), mixed);
         }
     }
 
     @Test
     void warnsOnceOfEachFieldThatItDoesNotApply() throws IOException {
         assertEquals(List.of("/a=1", "/b=2", "/c=3",
-                        "The field \"ttl\" (line 2) is ignored: it makes no key expire.",
+                        "The field \"note\" (line 2) is ignored.",
                         "The field \"value_base64\" (line 3) is ignored.",
                         "The field \"more\" (line 4) is ignored."),
                 read("""
                         {'key':'/a','value':'1','ttl':0,'dir':false,'version':3,'lease':''}
-                        {'key':'/b','value':'2','ttl':600}
-                        {'key':'/c','value':'3','ttl':600,'value_base64':'NA=='}
+                        {'key':'/b','value':'2','note':600}
+                        {'key':'/c','value':'3','note':600,'value_base64':'NA=='}
                         {'end':true,'more':{'key':'/d'}}"""));
         assertEquals(List.of("/a=1", "The field \"users\" (line 1) is ignored.",
                         "The field \"roles\" (line 1) is ignored."),

@@ -9,13 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import kv.api.KvException;
-import kv.api.pb.etcdserverpb.DeleteRangeRequest;
-import kv.api.pb.etcdserverpb.PutRequest;
-import kv.api.pb.etcdserverpb.RequestOp;
-import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.client.keys.KeyRange;
 import kv.client.keys.MemoryKeys;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RangeRevertTest {
 
@@ -24,22 +22,8 @@ class RangeRevertTest {
 
     private final MemoryKeys keys = new MemoryKeys();
 
-    private void delete(String... names) {
-        for (String name : names) {
-            keys.txn(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder()
-                    .setRequestDeleteRange(DeleteRangeRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8(name)))).build());
-        }
-    }
-
-    private void lease(String name, long lease) {
-        keys.txn(TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(
-                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(name)).setLease(lease)))
-                .build());
-    }
-
     private RangeRevert revert(long from, long to, boolean permanent) {
-        return new RangeRevert(keys, KeyRange.prefix(ByteString.copyFromUtf8("/")),
+        return new RangeRevert(keys, keys, KeyRange.prefix(ByteString.copyFromUtf8("/")),
                 new RevisionPeriod(from, to),
                 new LeaseRestorePolicy(id -> id != ENDED_LEASE, permanent), 128);
     }
@@ -53,7 +37,7 @@ class RangeRevertTest {
     @Test
     void restoresSetsBackAndDeletesOnlyInTheRange() {
         keys.put("/gone=1", "/same=1", "/set=1", "other=1");
-        delete("/gone");
+        keys.delete("/gone");
         keys.put("/new=2", "/set=2", "other=2");
         RangeRevert revert = revert(2, 0, false);
 
@@ -67,11 +51,11 @@ class RangeRevertTest {
     @Test
     void leavesEveryKindOfLaterChange() {
         keys.put("/a=1", "/b=1", "/c=1");
-        delete("/a");
+        keys.delete("/a");
         keys.put("/b=2", "/c=2", "/d=2");
         RangeRevert revert = revert(2, 0, false);
         keys.put("/a=3", "/b=3", "/d=3", "/e=3");
-        delete("/c");
+        keys.delete("/c");
 
         assertEquals(List.of("/a CONFLICT", "/b CONFLICT", "/c CONFLICT", "/d CONFLICT"),
                 run(revert));
@@ -93,14 +77,14 @@ class RangeRevertTest {
 
     @Test
     void attachesLeasesThatExistAndLeavesOutKeysOfEndedOnes() {
-        lease("/detached", LIVE_LEASE);
-        lease("/ended", ENDED_LEASE);
-        lease("/living", LIVE_LEASE);
-        lease("/moved", LIVE_LEASE);
+        keys.putLeased("/detached", LIVE_LEASE);
+        keys.putLeased("/ended", ENDED_LEASE);
+        keys.putLeased("/living", LIVE_LEASE);
+        keys.putLeased("/moved", LIVE_LEASE);
         long from = keys.revision();
-        delete("/ended", "/living");
-        lease("/detached", 0);
-        lease("/moved", 3);
+        keys.delete("/ended", "/living");
+        keys.putLeased("/detached", 0);
+        keys.putLeased("/moved", 3);
         long to = keys.revision();
 
         assertEquals(List.of("/detached REVERTED", "/ended EXPIRED", "/living RESTORED",
@@ -111,6 +95,32 @@ class RangeRevertTest {
         assertEquals(0, keys.get("/ended").getModRevision());
         assertTrue(run(revert(from, to, true)).contains("/ended RESTORED"));
         assertEquals(0, keys.get("/ended").getLease());
+    }
+
+    /// The second transaction writes; before the first, the history has not been read.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void leavesAKeyThatWasWrittenAndDeletedAfterThePeriod(int transaction) {
+        keys.put("/a=1", "/b=1").delete("/a", "/b");
+        RangeRevert revert = revert(2, 3, false);
+        revert.preview(result -> { });
+        keys.beforeTransaction(transaction, () -> keys.put("/a=2").delete("/a"));
+
+        assertEquals(List.of("/a CONFLICT", "/b RESTORED"), run(revert));
+        assertEquals(List.of("/b=1"), keys.texts());
+        assertEquals(transaction == 1 ? 6 : 7, keys.revision(), "written only after a race");
+    }
+
+    @Test
+    void neitherRestoresNorDeletesNorSetsBackTheKeyOfALock() {
+        keys.putLeased("/lock/1", LIVE_LEASE).putLeased("/lock/2", ENDED_LEASE)
+                .put("/vote/3=old");
+        long from = keys.revision();
+        keys.delete("/lock/1", "/lock/2").putLeased("/lock/4", 4).putLeased("/vote/3", 3);
+
+        assertEquals(List.of("/lock/1 LOCK", "/lock/2 LOCK", "/lock/4 LOCK", "/vote/3 LOCK"),
+                run(revert(from, 0, true)));
+        assertEquals(List.of("/lock/4=", "/vote/3="), keys.texts());
     }
 
     @Test

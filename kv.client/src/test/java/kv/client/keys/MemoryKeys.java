@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.Compare;
@@ -19,11 +21,13 @@ import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.ResponseOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.history.ChangeSource;
 
 /// A small store with all earlier revisions, for tests. It accepts the requests of `kv.client`
 /// and refuses what etcd refuses, such as two changes of a key in one transaction.
-public final class MemoryKeys implements KeySpace {
+public final class MemoryKeys implements KeySpace, ChangeSource {
 
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
     private static final int MAX_OPERATIONS = 128;
@@ -31,6 +35,8 @@ public final class MemoryKeys implements KeySpace {
     private final List<NavigableMap<ByteString, KeyValue>> revisions = new ArrayList<>();
     private int ranges;
     private int transactions;
+    private int historyReads;
+    private long compactRevision;
     private Runnable beforeTransaction = () -> { };
 
     /// Creates an empty store at revision 1.
@@ -52,6 +58,60 @@ public final class MemoryKeys implements KeySpace {
         }
         revisions.add(next);
         return this;
+    }
+
+    /// Puts a key with a lease and an empty value.
+    public MemoryKeys putLeased(String key, long lease) {
+        NavigableMap<ByteString, KeyValue> next = next();
+        put(next, PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setLease(lease)
+                .build());
+        revisions.add(next);
+        return this;
+    }
+
+    /// Deletes keys in one revision.
+    public MemoryKeys delete(String... names) {
+        NavigableMap<ByteString, KeyValue> next = next();
+        Stream.of(names).map(ByteString::copyFromUtf8).forEach(next::remove);
+        revisions.add(next);
+        return this;
+    }
+
+    /// Makes [#changes] lack all revisions before the current one.
+    public void compactChanges() {
+        compactRevision = revision();
+    }
+
+    /// The number of reads of changes that had any revision to read.
+    public int historyReads() {
+        return historyReads;
+    }
+
+    /// Reports only deletions.
+    @Override
+    public Span changes(KeyRange range, long first, long last, Consumer<Event> events) {
+        long end = last == 0 ? revision() : last;
+        historyReads += first <= end ? 1 : 0;
+        for (int at = (int) Math.max(first, compactRevision); at <= end; at++) {
+            for (ByteString key : revisions.get(at - 1).keySet()) {
+                if (!revisions.get(at).containsKey(key) && range.meets(KeyRange.key(key))) {
+                    events.accept(Event.newBuilder().setType(Event.EventType.DELETE)
+                            .setKv(KeyValue.newBuilder().setKey(key).setModRevision(at)).build());
+                }
+            }
+        }
+        return new Span(end, first < compactRevision ? compactRevision : 0);
+    }
+
+    /// Runs an action before one of the following transactions; 1 is the next.
+    public void beforeTransaction(int number, Runnable action) {
+        int due = transactions + number - 1;
+        beforeTransaction(() -> {
+            if (transactions == due) {
+                beforeTransaction(() -> { });
+                action.run();
+            }
+        });
     }
 
     /// Runs an action before each transaction, such as a change by another client.

@@ -22,6 +22,7 @@ import kv.client.keys.MemoryKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The cases that a real cluster rarely shows; `UndoModelIT` has the others.
 class ActionUndoTest implements Outcomes {
@@ -48,19 +49,9 @@ class ActionUndoTest implements Outcomes {
 
     private String undo() {
         var counts = new KeyOutcomeCounts<UndoEffect>();
-        new ActionUndo(keys, journal, lease -> true, false, (effect, key) -> counts.add(effect))
-                .run();
+        new ActionUndo(keys, keys, journal, lease -> true, false,
+                (effect, key) -> counts.add(effect)).run();
         return counts.text();
-    }
-
-    /// Runs a step before one of the following transactions.
-    private void beforeTransaction(int number, Runnable step) {
-        int[] count = {0};
-        keys.beforeTransaction(() -> {
-            if (++count[0] == number) {
-                step.run();
-            }
-        });
     }
 
     /// Each 64 keys take three transactions: two read, and one writes.
@@ -70,7 +61,7 @@ class ActionUndoTest implements Outcomes {
     void undoesAPartialResult(ErrorCode failure, String effects) {
         keys.put(IntStream.range(0, 100).mapToObj(n -> "/a/" + n + "=x").toArray(String[]::new));
         List<String> before = keys.texts();
-        beforeTransaction(6, () -> {
+        keys.beforeTransaction(6, () -> {
             throw new KvException(failure);
         });
         assertThrows(KvException.class, this::rename);
@@ -84,10 +75,62 @@ class ActionUndoTest implements Outcomes {
     void keepsAWriteBetweenItsReadsAndItsTransaction(String key, String result) {
         keys.put("/a/1=mine");
         rename();
-        beforeTransaction(3, () -> keys.put(key + "=theirs"));
+        keys.beforeTransaction(3, () -> keys.put(key + "=theirs"));
 
         assertEquals("Keys: 1 changed since", undo());
         assertEquals(result, keys.texts().toString());
+    }
+
+    private void deleteFolder(String... names) {
+        keys.delete(names);
+        journal = Journal.of(List.of(new Journal.Deletion(
+                KeyRange.prefix(RENAME.from()), keys.revision(), names.length)));
+    }
+
+    /// The third transaction writes; before the first, the history has not been read.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aKeyThatWasWrittenAndDeletedSinceStaysDeleted(int transaction) {
+        keys.put("/a/1=x", "/a/2=y");
+        deleteFolder("/a/1", "/a/2");
+        keys.beforeTransaction(transaction, () -> keys.put("/a/1=theirs").delete("/a/1"));
+
+        assertEquals("Keys: 1 restored, 1 changed since", undo());
+        assertEquals(List.of("/a/2=y"), keys.texts());
+    }
+
+    /// The new name was missing, had the same value, or another one, which needs one more read.
+    @ParameterizedTest
+    @CsvSource({"/c=z, 1", "/c=z, 3", "/b/1=x, 3", "/b/1=z, 4"})
+    void aKeyDoesNotMoveBackToANameThatWasDeletedSince(String other, int transaction) {
+        keys.put("/a/1=x", other);
+        rename();
+        List<String> renamed = keys.texts();
+        keys.beforeTransaction(transaction, () -> keys.put("/a/1=theirs").delete("/a/1"));
+
+        assertEquals("Keys: 1 changed since", undo());
+        assertEquals(renamed, keys.texts());
+    }
+
+    @Test
+    void aKeyDoesNotMoveBackIfACompactionHidesSuchADeletion() {
+        keys.put("/a/1=x");
+        rename();
+        keys.put("/a/1=theirs").delete("/a/1").put("/c=z").compactChanges();
+
+        assertEquals("Keys: 1 compacted", undo());
+        assertEquals(List.of("/b/1=x", "/c=z"), keys.texts());
+    }
+
+    @Test
+    void aLockIsNeitherMovedNorRestored() {
+        keys.put("/a/1=x").putLeased("/a/lock/1f", 0x1f);
+        rename();
+        assertEquals(List.of("/a/lock/1f=", "/b/1=x"), keys.texts());
+
+        deleteFolder("/a/lock/1f");
+        assertEquals("Keys: 1 lock", undo());
+        assertEquals(List.of("/b/1=x"), keys.texts());
     }
 
     @Test

@@ -3,11 +3,9 @@ package kv.client.values;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import java.io.IOException;
-import java.io.StringReader;
 import java.time.ZoneOffset;
 import java.util.Optional;
-import kv.client.copy.ExportReader;
-import kv.client.copy.RecordEncoding;
+import kv.client.copy.ImportFile;
 import kv.client.history.RevisionOrTime;
 import kv.client.keys.SearchText;
 import kv.client.metrics.Scrape;
@@ -36,8 +34,8 @@ class ValueStretchTest {
 
     @Test
     void imports() {
-        Stretch.upTo(LIMIT, text -> new ExportReader(new StringReader(text),
-                Optional.of(RecordEncoding.TEXT)).countRemainingKeys())
+        Stretch.upTo(LIMIT, text -> new ImportFile(
+                copyFromUtf8(text)::newInput, Optional.empty(), ImportFile.TtlUse.APPLY))
                 .orRefusedWith(IOException.class).check(
                         "<<{\"key\":\"/{n}\",\"value\":\"b\"}\n>>",
                         "{\"key\":\"/a\",\"value_json\":[<<1,>>1]}",

@@ -9,6 +9,7 @@ import kv.api.pb.etcdserverpb.LeaseRevokeResponse;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import kv.api.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import kv.api.service.LeaseService;
+import kv.client.leases.LeaseSeconds;
 import kv.client.safety.GraveAction;
 import kv.shell.flags.LeaseTime;
 import kv.shell.report.Counted;
@@ -137,7 +138,7 @@ final class LeaseCommand {
 
     private static long ttl(String text) {
         String reason = text.matches("[+-]?\\d+") ? "value out of range" : "invalid syntax";
-        return LeaseTime.parseSeconds(text).orElseThrow(() -> Kvsh.badArguments(
+        return LeaseSeconds.parse(text).orElseThrow(() -> Kvsh.badArguments(
                 "bad TTL (strconv.ParseInt: parsing \"" + text + "\": " + reason + ")\n"
                         + LeaseTime.ADVICE));
     }

@@ -1,17 +1,21 @@
 package kv.shell.session;
 
 import com.google.protobuf.MessageLite;
+import java.util.function.Consumer;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
+import kv.api.pb.mvccpb.Event;
 import kv.api.service.KvService;
+import kv.client.history.ChangeSource;
+import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 
 /// The keys behind a connection, for commands that make many calls. After Ctrl-C, the running call
 /// and all later ones fail, so that the command ends. Used by the thread that runs the command.
-public final class ConnectedKeys implements KeySpace, AutoCloseable {
+public final class ConnectedKeys implements KeySpace, ChangeSource, AutoCloseable {
 
     private final Connection connection;
     private final Interrupt interrupt;
@@ -57,6 +61,17 @@ public final class ConnectedKeys implements KeySpace, AutoCloseable {
     @Override
     public TxnResponse txn(TxnRequest request) {
         return call((service, call, reply) -> service.txn(call, request, reply));
+    }
+
+    @Override
+    public Span changes(KeyRange range, long first, long last, Consumer<Event> events) {
+        try {
+            return connection.read(
+                    false, caller -> ChangeSource.of(caller).changes(range, first, last, events));
+        } catch (KvException refusal) {
+            checkInterrupt();
+            throw refusal;
+        }
     }
 
     private <M extends MessageLite> M call(Connection.Method<KvService, M> method) {

@@ -72,7 +72,7 @@ public final class MakeMirrorCommand implements Callable<Integer> {
             new Mirror(source, copy, keys, maxOperations, count -> {
                 kvsh.out().println(count);
                 kvsh.out().flush();
-            }).run(revision);
+            }, warning -> kvsh.err().println("Warning: " + warning)).run(revision);
         }
         return 0;
     }

@@ -2,10 +2,14 @@ package kv.shell.command.bulk;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -24,7 +28,9 @@ import kv.api.service.KvService;
 import kv.client.keys.KeyPrefix;
 import kv.client.keys.KeyRange;
 import kv.client.keys.PagedRange;
+import kv.client.leases.LockKeys;
 import kv.shell.line.TypedBytes;
+import kv.shell.report.KeyText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConnectedKeys;
 import kv.shell.session.Connection;
@@ -34,9 +40,12 @@ import kv.shell.session.WatchSession;
 
 /// Copies keys to another cluster, and then their changes until the user presses Ctrl-C. The watch
 /// only enqueues changes; a single thread writes them to the other cluster, in order.
+///
+/// The copies have no leases, so the key of a [lock][LockKeys] would block that lock for good.
 final class Mirror {
 
     private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final int MAX_NAMED_LOCKS = 1_000;
 
     private final Connection source;
     private final Connection copy;
@@ -46,6 +55,8 @@ final class Mirror {
     /// Tasks for the thread that writes to the other cluster: first the changes that the watch has
     /// received, and finally the end of the watch.
     private final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
+    private final Consumer<String> warnings;
+    private final Set<ByteString> namedLocks = new HashSet<>();
     private boolean ended;
     private long written;
     private long nextReportNs = System.nanoTime() + REPORT_NS;
@@ -74,8 +85,10 @@ final class Mirror {
 
     /// @param maxOperations maximum number of changes in one transaction
     /// @param reporter receives the number of written keys every 30 seconds
+    /// @param warnings receives a sentence for each lock whose keys are left out
     Mirror(Connection source, Connection copy, Keys keys, int maxOperations,
-            LongConsumer reporter) {
+            LongConsumer reporter, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.source = source;
         this.copy = copy;
         this.keys = keys;
@@ -106,9 +119,23 @@ final class Mirror {
         PagedRange range = new PagedRange(
                 ConnectedKeys.of(source, interrupt), new KeyRange(keys.first(), keys.end()), 0);
         while (!interrupt.pressed() && range.hasNext()) {
-            write(put(range.next()));
+            KeyValue pair = range.next();
+            if (!skipsLock(pair)) {
+                write(put(pair));
+            }
         }
         return range.revision();
+    }
+
+    /// Names each lock only once, because a busy one gets new keys all the time.
+    private boolean skipsLock(KeyValue pair) {
+        Optional<ByteString> lock = LockKeys.nameOf(pair.getKey(), pair.getLease());
+        if (lock.isPresent() && namedLocks.size() < MAX_NAMED_LOCKS && namedLocks.add(lock.get())) {
+            warnings.accept(KeyText.of(pair.getKey()) + " is not copied, nor are other keys of that"
+                    + " lock or election." + (namedLocks.size() == 1 ? " " + LockKeys.EXPLANATION
+                    : namedLocks.size() == MAX_NAMED_LOCKS ? " Further ones are not named." : ""));
+        }
+        return lock.isPresent();
     }
 
     private PutRequest put(KeyValue pair) {
@@ -199,7 +226,9 @@ final class Mirror {
                 operations.clear();
             }
             revision = next;
-            operations.add(operation(event));
+            if (!skipsLock(event.getKv())) {
+                operations.add(operation(event));
+            }
         }
         commit(operations);
     }

@@ -17,10 +17,12 @@ import kv.client.history.ValueAtRevision;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
 import kv.client.leases.LeaseReader;
+import kv.client.leases.LockKeys;
 import kv.client.safety.GraveAction;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.history.RevertReport.Detail;
 import kv.shell.report.Counted;
+import kv.shell.report.KeyText;
 import kv.shell.session.CommandFailure;
 import kv.shell.session.ConnectedKeys;
 import kv.shell.session.ExitCode;
@@ -86,7 +88,7 @@ public final class RevertCommand implements Callable<Integer> {
                         restoration);
                 return 0;
             }
-            RangeRevert revert = new RangeRevert(keys, range, period, restoration, maxOperations);
+            var revert = new RangeRevert(keys, keys, range, period, restoration, maxOperations);
             String again = RevertCommandLine.of(kvsh.place(), typed.names(),
                     selection.flag() + (permanent ? " --permanent" : ""), revert.period());
             if (!dryRun && !yes && (kvsh.interactive() || period.to() == 0)) {
@@ -114,9 +116,13 @@ public final class RevertCommand implements Callable<Integer> {
         KeyValue earlier = ValueAtRevision.read(keys, key.key(), revision).orElseThrow(
                 () -> failure("the key did not exist at revision " + revision
                         + "; the name of a folder ends with /"));
-        PutRequest put = restoration.put(earlier, now.getKvsList().stream().findFirst()
-                .orElse(KeyValue.getDefaultInstance())).orElseThrow(() -> failure(
-                        "the lease of the key has ended: --permanent restores it without one"));
+        KeyValue current =
+                now.getKvsList().stream().findFirst().orElse(KeyValue.getDefaultInstance());
+        if (LeaseRestorePolicy.isLock(earlier, current)) {
+            throw failure(KeyText.of(key.key()) + " was not reverted. " + LockKeys.EXPLANATION);
+        }
+        PutRequest put = restoration.put(earlier, current).orElseThrow(() -> failure(
+                "the lease of the key has ended: --permanent restores it without one"));
         TxnResponse answer = key.put(put, now);
         if (!answer.getSucceeded()) {
             throw failure("the key was changed at the same time; its new value stays");
@@ -166,6 +172,9 @@ public final class RevertCommand implements Callable<Integer> {
         if (report.count(Effect.EXPIRED) > 0) {
             kvsh.err().println("Keys whose lease has ended stay deleted: --permanent restores them"
                     + " without a lease.");
+        }
+        if (report.count(Effect.LOCK) > 0) {
+            kvsh.err().println("Keys of locks stay as they are. " + LockKeys.EXPLANATION);
         }
         if (report.count(Effect.CONFLICT) == 0) {
             return 0;

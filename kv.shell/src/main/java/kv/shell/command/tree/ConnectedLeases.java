@@ -18,15 +18,16 @@ record ConnectedLeases(Connection connection) implements Leases {
     }
 
     @Override
-    public void grant(long id, long ttl) {
+    public long grant(long id, long ttl) {
         LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build();
         try {
-            connection.<LeaseService, LeaseGrantResponse>call(LeaseService.class,
-                    (service, call, reply) -> service.leaseGrant(call, request, reply));
+            return connection.<LeaseService, LeaseGrantResponse>call(LeaseService.class,
+                    (service, call, reply) -> service.leaseGrant(call, request, reply)).getID();
         } catch (KvException refusal) {
             if (refusal.code().filter(ErrorCode.LEASE_EXISTS::equals).isEmpty()) {
                 throw refusal;
             }
+            return id;
         }
     }
 }

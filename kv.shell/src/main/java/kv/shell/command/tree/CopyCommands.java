@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import kv.client.copy.Outcome;
 import kv.client.copy.TreeCopy;
 import kv.client.keys.KeySpace;
 import kv.client.keys.Separator;
@@ -117,8 +118,11 @@ public final class CopyCommands {
             try (OutcomeReport report = new OutcomeReport(
                     kvsh, copy.move() ? "mv" : "cp", writes, total)) {
                 copy.run(keys, writes.options(), report);
-                return report.end("Existing keys with other values were kept: --overwrite replaces"
-                        + " them.");
+                int code = report.end("Existing keys with other values were kept: --overwrite"
+                        + " replaces them.");
+                // A folder is complete without its locks, but a single key was the whole task.
+                return copy.single() && report.count(Outcome.LOCK) > 0
+                        ? ExitCode.ERROR.number() : code;
             }
         }
     }

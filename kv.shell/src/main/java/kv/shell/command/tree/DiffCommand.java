@@ -2,23 +2,21 @@ package kv.shell.command.tree;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.api.text.TextFileReader;
-import kv.client.copy.ExportReader;
+import kv.client.copy.FileMatch;
+import kv.client.copy.ImportFile;
+import kv.client.copy.ImportFile.TtlUse;
+import kv.client.copy.RecordEncoding;
 import kv.client.diff.Difference;
 import kv.client.diff.TreeDiff;
 import kv.client.diff.TreeDiff.Tree;
 import kv.client.history.ValueAtRevision;
 import kv.client.keys.KeySpace;
 import kv.client.keys.PagedRange;
-import kv.client.keys.Separator;
 import kv.shell.command.access.Invocation;
 import kv.shell.command.bulk.MakeMirrorCommand.DestinationOptions;
 import kv.shell.command.history.MomentArguments;
@@ -48,8 +46,11 @@ public final class DiffCommand implements Callable<Integer> {
     private List<String> arguments = List.of();
 
     @Option(names = "--file", paramLabel = "FILE",
-            description = "compare a file of export with the current keys")
-    private Path file;
+            description = "compare a file that import reads with the current keys")
+    private String file;
+
+    @Mixin
+    private EncodingOptions encoding = new EncodingOptions();
 
     @Option(names = "--names-only", description = "print only which keys differ")
     private boolean namesOnly;
@@ -176,30 +177,27 @@ public final class DiffCommand implements Callable<Integer> {
                 name + (revision == 0 ? "" : " @" + revision) + cluster);
     }
 
-    /// Keys are compared by what follows the prefix, so both prefixes need the `/` of a folder.
-    private static String like(ByteString exported, String typed) {
-        boolean folder = exported.endsWith(Separator.SLASH.text());
-        return folder && !typed.isEmpty() && !typed.endsWith("/") ? typed + "/" : typed;
-    }
-
     private boolean compareFile(KeySpace keys) {
         if (arguments.size() > 1) {
             throw Invocation.badArguments("diff --file needs at most one prefix");
         }
-        try (InputStream text = Files.newInputStream(file)) {
-            ExportReader export = new ExportReader(TextFileReader.of(text));
-            String name = arguments.isEmpty() ? TypedBytes.text(export.prefix())
-                    : like(export.prefix(), kvsh.place().key(arguments.getFirst()));
+        Optional<RecordEncoding> stated = encoding.stated();
+        try (InputFile input = InputFile.open(kvsh, file)) {
+            var records = new ImportFile(input.source(), stated, TtlUse.IGNORE);
+            FileMatch match = arguments.isEmpty() ? FileMatch.of(records)
+                    : FileMatch.of(records, TypedBytes.of(kvsh.place().key(arguments.getFirst())));
+            String name = TypedBytes.text(match.inCluster());
             Side now = new Side(keys, name, 0, name.isEmpty() ? "the cluster" : name);
             try (DifferencePrinter printer =
-                    new DifferencePrinter(kvsh, namesOnly, file.toString(), now.title())) {
-                TreeDiff.compare(new Tree(export.keys(), export.prefix()), now.tree(), printer);
+                    new DifferencePrinter(kvsh, namesOnly, file, now.title())) {
+                TreeDiff.compare(new Tree(records.sortedKeys(match.inFile()), match.inFile()),
+                        now.tree(), printer);
                 return printer.count() == 0;
             }
         } catch (IOException e) {
-            throw FileCommands.failed(file.toString(), e);
+            throw FileCommands.failed(file, e);
         } catch (UncheckedIOException e) {
-            throw FileCommands.failed(file.toString(), e.getCause());
+            throw FileCommands.failed(file, e.getCause());
         }
     }
 }

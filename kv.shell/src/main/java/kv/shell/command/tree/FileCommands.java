@@ -15,9 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.process.DurableFile;
 import kv.api.text.TextFileReader;
+import kv.client.copy.CopyOptions;
 import kv.client.copy.Export;
 import kv.client.copy.ExportReader;
 import kv.client.copy.Import;
+import kv.client.copy.ImportFile;
+import kv.client.copy.ImportFile.TtlUse;
 import kv.client.copy.Leases;
 import kv.client.copy.RecordEncoding;
 import kv.client.file.PrivateFile;
@@ -82,7 +85,7 @@ public final class FileCommands {
                     kvsh.place().key(arguments.isEmpty() ? "" : arguments.getFirst()));
             try (ConnectedKeys keys =
                     new ConnectedKeys(kvsh.connection(), consistency.serializable())) {
-                if (arguments.size() < 2) {
+                if (arguments.size() < 2 || arguments.getLast().equals(InputFile.STANDARD_STREAM)) {
                     write(keys, prefix, kvsh.out());
                     return 0;
                 }
@@ -149,7 +152,8 @@ public final class FileCommands {
 
     /// The command `import FILE`.
     @Command(name = "import", description = {
-        "Puts the keys of a file that export, get -w json or consul kv export has written.",
+        "Puts the keys of a file that export, get -w json or consul kv export has written."
+                + " The FILE - is the standard input.",
         "Existing keys with other values are kept. After an interruption, the same command"
                 + " completes the import."},
             footer = "Example: import app.json --dry-run")
@@ -163,13 +167,16 @@ public final class FileCommands {
         @Option(names = "--no-leases", description = "put all keys without a lease")
         private boolean permanent;
 
-        @Option(names = "--update", description = "in the cluster of the export: replace values"
-                + " that nobody has changed since")
+        @Option(names = "--update", description = "in the cluster of the export: write the keys"
+                + " that nobody has changed or deleted since")
         private boolean update;
 
-        @Option(names = "--base64", description = "keys and values are base64, as etcdctl writes"
-                + " them; with =false, text (default: detected)")
-        private Optional<Boolean> base64 = Optional.empty();
+        @Option(names = "--apply-ttl",
+                description = "let a key with a field ttl expire after that time")
+        private boolean applyTtl;
+
+        @Mixin
+        private EncodingOptions encoding = new EncodingOptions();
 
         @Mixin
         private WriteOptions writes = new WriteOptions();
@@ -184,46 +191,41 @@ public final class FileCommands {
             if (arguments.size() != 1) {
                 throw Invocation.badArguments("import needs one file");
             }
-            Path path = Path.of(arguments.getFirst());
-            ExportReader records;
-            int code;
-            try (OutcomeReport report = new OutcomeReport(kvsh, "import", writes, check(path));
-                    InputStream file = Files.newInputStream(path);
-                    ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
-                records = reader(file);
-                new Import(keys, new ConnectedLeases(kvsh.connection()), writes.options(),
-                        permanent, report).run(records, update);
-                code = report.end("Existing keys with other values were kept: --overwrite"
-                        + " replaces all, --update those that have not changed since the export.");
+            TtlUse ttlUse = TtlUse.chosen(applyTtl, permanent).orElseThrow(
+                    () -> Invocation.badArguments("use either --apply-ttl or --no-leases"));
+            Optional<RecordEncoding> stated = encoding.stated();
+            try (InputFile input = InputFile.open(kvsh, arguments.getFirst())) {
+                var file = new ImportFile(input.source(), stated, ttlUse);
+                int code = put(file);
+                // After the report is closed, so that a terminal shows no warning inside its JSON.
+                file.warnings().forEach(warning -> kvsh.err().println("Warning: " + warning));
+                return code;
             } catch (IOException e) {
                 throw failed(arguments.getFirst(), e);
             }
-            // After the report is closed, so that a terminal shows no warning inside its JSON.
-            records.warnings().forEach(warning -> kvsh.err().println("Warning: " + warning));
-            return code;
         }
 
-        private ExportReader reader(InputStream file) throws IOException {
-            return new ExportReader(TextFileReader.of(file),
-                    base64.map(on -> on ? RecordEncoding.BASE64 : RecordEncoding.TEXT));
-        }
-
-        /// Reads a file in advance, so that a damaged one changes nothing.
-        ///
-        /// @return the number of keys; 0 for a pipe, which can be read only once
-        private long check(Path path) throws IOException {
-            if (!Files.isRegularFile(path)) {
-                return 0;
-            }
-            try (InputStream file = Files.newInputStream(path)) {
-                return reader(file).countRemainingKeys();
+        private int put(ImportFile file) throws IOException {
+            try (OutcomeReport report = new OutcomeReport(kvsh, "import", writes, file.keyCount());
+                    ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
+                CopyOptions options = writes.options();
+                var load = new Import(
+                        keys, new ConnectedLeases(kvsh.connection()), options, permanent, report);
+                if (update && options.replaceUpTo() == 0) {
+                    load.update(file, keys);
+                } else {
+                    load.run(file);
+                }
+                return report.end("Existing keys with other values were kept: --overwrite"
+                        + " replaces all, --update those that have not changed since the export.");
             }
         }
     }
 
     /// Creates the error for a file that cannot be read or written.
     static CommandFailure failed(String file, IOException e) {
+        String name = file.equals(InputFile.STANDARD_STREAM) ? "standard input" : file;
         return new CommandFailure(ExitCode.ERROR,
-                (e instanceof FileSystemException ? "" : file + ": ") + CommandFailure.describe(e));
+                (e instanceof FileSystemException ? "" : name + ": ") + CommandFailure.describe(e));
     }
 }

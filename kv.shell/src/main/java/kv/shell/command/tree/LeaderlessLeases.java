@@ -35,7 +35,7 @@ final class LeaderlessLeases implements Leases {
     }
 
     @Override
-    public void grant(long id, long ttl) {
-        cluster.grant(id, ttl);
+    public long grant(long id, long ttl) {
+        return cluster.grant(id, ttl);
     }
 }

@@ -3,9 +3,11 @@ package kv.shell.command.tree;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import kv.client.copy.Outcome;
 import kv.client.copy.Outcomes;
 import kv.client.keys.KeyOutcomeCounts;
+import kv.client.leases.LockKeys;
 import kv.shell.command.access.Invocation;
 import kv.shell.report.KeyText;
 import kv.shell.report.ListingStream;
@@ -14,6 +16,9 @@ import kv.shell.session.Progress;
 
 /// Prints what happened to the keys of a copy: each key if requested, and the sums at the end.
 final class OutcomeReport implements Outcomes, AutoCloseable {
+
+    private static final Set<Outcome> CONFLICTS =
+            Set.of(Outcome.KEPT, Outcome.DELETED, Outcome.UNKNOWN);
 
     private final Invocation kvsh;
     private final String verb;
@@ -27,7 +32,7 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
     private boolean complete;
 
     /// @param verb the name of the command
-    /// @param total the number of keys; 0 if it is unknown
+    /// @param total the number of keys
     OutcomeReport(Invocation kvsh, String verb, WriteOptions writes, long total) {
         this.kvsh = kvsh;
         this.verb = verb;
@@ -43,7 +48,7 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
     public void add(Outcome outcome, ByteString key) {
         counts.add(outcome);
         done++;
-        if (detailed && outcome != Outcome.SAME || listing.simple() && isLeftOut(outcome)) {
+        if (detailed && outcome != Outcome.SAME || listing.simple() && !outcome.isDone()) {
             progress.close();
             listing.add(String.format("%-8s %s", outcome.words(), KeyText.of(key)),
                     key, name(outcome));
@@ -51,15 +56,9 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
                 // Output that is flushed gets no pager, which would hold the command halfway.
                 kvsh.out().flush();
             }
-        } else if (total > 0) {
-            progress.show(verb, done, total);
         } else {
-            progress.show(() -> verb + " " + done + " keys");
+            progress.show(verb, done, total);
         }
-    }
-
-    private static boolean isLeftOut(Outcome outcome) {
-        return outcome == Outcome.KEPT || outcome == Outcome.EXPIRED;
     }
 
     private static String name(Outcome outcome) {
@@ -84,11 +83,24 @@ final class OutcomeReport implements Outcomes, AutoCloseable {
             kvsh.err().println("Keys whose leases have ended were left out"
                     + (verb.equals("import") ? ": --no-leases puts them without one." : "."));
         }
-        if (counts.count(Outcome.KEPT) == 0) {
-            return 0;
+        explain(Outcome.LOCK, "Keys of locks were left out. " + LockKeys.EXPLANATION);
+        explain(Outcome.KEPT, hint);
+        explain(Outcome.DELETED, "Keys that were deleted since the export stay deleted. An import"
+                + " without --update would bring them back.");
+        explain(Outcome.UNKNOWN, "A compaction has removed the history since the export, so a"
+                + " missing key may have been deleted on purpose. Remove such keys from the file,"
+                + " and add the others with an import without --update.");
+        return counts.sum(CONFLICTS::contains) == 0 ? 0 : ExitCode.ERROR.number();
+    }
+
+    private void explain(Outcome outcome, String text) {
+        if (count(outcome) > 0) {
+            kvsh.err().println(text);
         }
-        kvsh.err().println(hint);
-        return ExitCode.ERROR.number();
+    }
+
+    long count(Outcome outcome) {
+        return counts.count(outcome);
     }
 
     private String sums() {

@@ -42,10 +42,15 @@ class MirrorTest {
 
     private final List<MessageLite> read = new ArrayList<>();
     private final List<MessageLite> written = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     private static KeyValue pair(String key, long revision) {
         return KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)).setModRevision(revision)
                 .setValue(ByteString.copyFromUtf8("v")).build();
+    }
+
+    private static KeyValue lock(String name, long lease, long revision) {
+        return pair(name + "/" + lease, revision).toBuilder().setLease(lease).build();
     }
 
     private static Event event(EventType type, String key, long revision) {
@@ -58,7 +63,8 @@ class MirrorTest {
         boolean first = read.size() == 1;
         return RangeResponse.newBuilder().setMore(first)
                 .setHeader(ResponseHeader.newBuilder().setRevision(first ? 9 : 11))
-                .addKvs(pair(first ? "a/1" : "a/2", 3)).build();
+                .addKvs(pair(first ? "a/1" : "a/2", 3))
+                .addAllKvs(first ? List.of() : List.of(lock("a/job", 1, 3))).build();
     }
 
     /// Sends the changes of two revisions, and then a compaction error.
@@ -71,6 +77,7 @@ class MirrorTest {
                         .addEvents(event(EventType.PUT, "a/1", 10))
                         .addEvents(event(EventType.PUT, "a/2", 10))
                         .addEvents(event(EventType.PUT, "a/3", 10))
+                        .addEvents(Event.newBuilder().setKv(lock("a/job", 2, 10)))
                         .addEvents(event(EventType.DELETE, "a/1", 11)).build());
                 responses.next(WatchResponse.newBuilder().setWatchId(1).setCanceled(true)
                         .setCompactRevision(12).build());
@@ -91,7 +98,8 @@ class MirrorTest {
             return request instanceof PutRequest ? PutResponse.getDefaultInstance()
                     : TxnResponse.getDefaultInstance();
         }));
-        new Mirror(connection(source), connection(copy), keys, 2, count -> { }).run(revision);
+        new Mirror(connection(source), connection(copy), keys, 2, count -> { }, warnings::add)
+                .run(revision);
     }
 
     @SuppressWarnings("unchecked") // the type matches the request
@@ -149,6 +157,8 @@ class MirrorTest {
 
         assertEquals(Optional.of(ErrorCode.COMPACTED), end.code());
         assertEquals(List.of("b/1", "b/2", "[b/1, b/2]", "[b/3]", "[-b/1]"), written());
+        assertEquals(List.of("a/job/1"), warnings.stream()
+                .map(text -> text.split(" ")[0]).toList());
         RangeRequest second = (RangeRequest) read.get(1);
         assertEquals(9, second.getRevision());
         assertEquals("a/1\0", second.getKey().toStringUtf8());

@@ -72,6 +72,27 @@ class BulkCallsIT {
     }
 
     @Test
+    void bringsBackNeitherALockNorAKeyThatWasDeletedAgain() throws IOException {
+        start();
+        var kvsh = LinkedImage.BUILT.kvsh().with("--endpoints", server.clientUrl());
+        String lease = Long.toHexString(
+                Long.parseLong(kvsh.succeed("lease", "grant", "600").split(" ")[1], 16));
+        String lock = "{'key':'/a/job/" + lease + "','modified':0,";
+        long held = server.revision() + 1;
+        kvsh.succeed("-c", "put /a/job/" + lease + " x --lease " + lease
+                + "; del /a/ --prefix; put /a/1 y; del /a/1");
+
+        assertResponse(409, "lock", api.post("keys/restore", lock + "'revision':" + held + "}"));
+        assertResponse(409, "lock",
+                api.post("keys/save", lock + "'value':'x','lease':'" + lease + "'}"));
+        String undelete = "{'key':'/a/1','modified':0,'revision':%d,'deletion':%d}";
+        assertResponse(409, "stays deleted",
+                api.post("keys/restore", undelete.formatted(held, held + 1)));
+        assertResponse(200, "'done':true",
+                api.post("keys/restore", undelete.formatted(held + 2, held + 3)));
+    }
+
+    @Test
     void aRefusedImportOrDeletionChangesNothing() throws IOException {
         start();
         String deletion = "{'selection':[{'key':'/a/1'},{'key':'/c/','folder':true}],'revision':2}";

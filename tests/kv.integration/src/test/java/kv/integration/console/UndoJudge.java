@@ -34,11 +34,8 @@ record UndoJudge(boolean rename, UnaryOperator<String> sourceOf, List<Change> ch
     /// @param reasons the reason for each key that the undo has named as skipped
     void check(Map<String, String> reasons) {
         Map<String, Change> written = writesOfAction();
-        for (Change change : changes) {
-            if (change.author() == Author.UNDO) {
-                checkReverts(written.get(change.key()), change);
-            }
-        }
+        changes.stream().map(Change::key).distinct().flatMap(key -> undoOf(key).stream())
+                .forEach(undo -> checkReverts(written.get(undo.key()), undo));
         written.values().stream().filter(write -> undoOf(write.key()).isEmpty())
                 .forEach(write -> checkNamed(write.key(), reasons, written));
     }
@@ -53,14 +50,21 @@ record UndoJudge(boolean rename, UnaryOperator<String> sourceOf, List<Change> ch
         return written;
     }
 
+    /// A write that has raced with a deletion is taken back, and then does not count.
     private Optional<Change> undoOf(String key) {
-        return changes.stream().filter(change -> change.author() == Author.UNDO
-                && change.key().equals(key)).findAny();
+        List<Change> undos = changesOf(key).filter(one -> one.author() == Author.UNDO).toList();
+        if (undos.size() > 1) {
+            assertEquals(undos.getFirst().before().getValue(), undos.getLast().after().getValue());
+        }
+        return undos.stream().findFirst().filter(_ -> undos.size() == 1);
     }
 
     private void checkReverts(Change write, Change undo) {
         assertNotNull(write, () -> "the action has not written " + undo);
         assertEquals(write.after(), undo.before(), "the undo has overwritten a later change");
+        assertFalse(changesOf(undo.key()).anyMatch(one -> one.author() == Author.OTHER
+                        && one.revision() > write.revision() && one.revision() < undo.revision()),
+                () -> "the undo has ignored a later deletion of " + undo.key());
         assertEquals(write.before().getModRevision() == 0, undo.after().getModRevision() == 0);
         assertEquals(write.before().getValue(), undo.after().getValue(), undo.key());
         assertEquals(write.before().getLease(), undo.after().getLease(), undo.key());
@@ -101,7 +105,8 @@ record UndoJudge(boolean rename, UnaryOperator<String> sourceOf, List<Change> ch
             case "lease_ended" -> hindrances.endedLeases().contains(earlier.getLease());
             case "denied" -> hindrances.deniedPrefix().filter(prefix ->
                     target.startsWith(prefix) || source.startsWith(prefix)).isPresent();
-            case "compacted" -> hindrances.compacted() && earlier.getModRevision() != 0;
+            case "compacted" -> hindrances.compacted()
+                    && (rename || earlier.getModRevision() != 0);
             default -> false;
         };
         assertTrue(confirmed, () -> name + " is not " + reasons.get(name));

@@ -124,6 +124,46 @@ class UndoIT {
     }
 
     @Test
+    void noCommandBringsBackOrCopiesTheKeyOfALock(@TempDir Path folder) {
+        String lease = ok("lease grant 600").split(" ")[1];
+        String lock = "/locked/job/" + Long.toHexString(Long.parseLong(lease, 16));
+        put("/locked/a 1");
+        long held = put(lock + " x --lease " + lease);
+        ok("export /locked/ " + folder.resolve("keys"));
+        assertEquals("lock     " + lock + "\nKeys: 1 new, 1 lock\n", ok("cp -r /locked /twin"));
+        assertEquals(1, run(script, "mv " + lock + " /twin/job/", "").exitCode());
+        ok("lease revoke " + lease);
+
+        for (String command : List.of("revert /locked/ @" + held, "revert " + lock + " @" + held,
+                "import " + folder.resolve("keys"))) {
+            CommandResult result = run(script, command, "");
+            assertTrue(result.output().contains(lock), result::toString);
+            assertMatches("(?s)(?!.*--(permanent|no-leases)).*", result.output());
+            run(script, command + (command.startsWith("i") ? " --no-leases" : " --permanent"), "");
+        }
+        assertEquals("/locked/a\n1\n", ok("get /locked/ --prefix"));
+    }
+
+    @Test
+    void aKeyThatWasDeletedSinceStaysDeleted(@TempDir Path folder) {
+        put("/since/a 1");
+        long before = put("/since/b 1");
+        ok("export /since/ " + folder.resolve("keys"));
+        ok("del /since/ --prefix");
+        put("/since/b 2");
+        ok("del /since/b");
+
+        assertEquals("changed later  /since/b\nKeys: 1 restored, 1 changed later\n",
+                run(script, "revert /since/ @" + before + " @" + (before + 1), "").out());
+        String update = "import --update " + folder.resolve("keys");
+        assertEquals("deleted since /since/b\nKeys: 1 already there, 1 deleted since\n",
+                run(script, update, "").out());
+        ok("compact @" + put("/since-other 1"));
+        assertMatches("(?s)maybe deleted /since/b\n.*", run(script, update, "").out());
+        assertEquals("", ok("get /since/b"));
+    }
+
+    @Test
     void theValueThatACompactionHasKeptIsListedAndCanBeRestored() {
         long good = put("/kept good");
         ok("compact @" + put("/kept-other 1"));
