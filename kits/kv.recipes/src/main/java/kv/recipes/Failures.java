@@ -36,6 +36,9 @@ final class Failures {
                     || cause instanceof RejectedExecutionException
                     || String.valueOf(cause.getMessage()).contains("Channel shutdown")) {
                 return new ClosedClientException("the jetcd client is closed");
+            } else if (cause instanceof LinkageError) {
+                return EtcdExceptionFactory.newEtcdException(ErrorCode.FAILED_PRECONDITION,
+                        "the versions of jetcd's libraries do not fit: " + cause, failure);
             } else if (cause instanceof EtcdException known) {
                 code = known.getErrorCode();
                 message = String.valueOf(known.getMessage());
