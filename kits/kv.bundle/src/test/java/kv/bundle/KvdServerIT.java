@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import kv.bundle.loader.BundleLoader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +113,41 @@ class KvdServerIT {
                 assertTrue(cause.getMessage().contains("removed"), cause::toString);
             }
         }
+    }
+
+    /// Takes long, because a cluster refuses a change soon after a member has connected.
+    @Test
+    @Tag("long")
+    void membersJoinAndReplaceOneWithoutItsDisk() throws Exception {
+        String lostUrl = freeUrl();
+        try (KvdServer a = member("a", freeUrl()).start()) {
+            a.ready().join();
+            post(a, "kv/put", "{'key':'YQ==','value':'Yg=='}");
+            try (KvdServer b = joining("b", freeUrl(), a).start()) {
+                awaitVoter(b);
+                try (KvdServer c = joining("c", lostUrl, a).start()) {
+                    awaitVoter(c);
+                }
+                Files.move(data.resolve("c"), data.resolve("lost"));
+                try (KvdServer c = joining("c", lostUrl, a).flag("join-replace", true).start()) {
+                    awaitVoter(c);
+                    assertEquals(4, post(c, "cluster/member/list", "{}").split("'ID'").length);
+                }
+            }
+        }
+    }
+
+    private KvdServer.Builder joining(String name, String peerUrl, KvdServer existing) {
+        return KvdServer.builder().flag("name", name).flag("data-dir", data.resolve(name))
+                .flag("listen-client-urls", ANY_PORT).flag("advertise-client-urls", ANY_PORT)
+                .flag("listen-peer-urls", peerUrl).flag("initial-advertise-peer-urls", peerUrl)
+                .flag("unsafe-no-fsync", true).flag("join", existing.clientUrls().getFirst());
+    }
+
+    /// A learner would refuse the read.
+    private static void awaitVoter(KvdServer server) throws Exception {
+        server.ready().join();
+        assertTrue(post(server, "kv/range", "{'key':'YQ=='}").contains("'value':'Yg=='"));
     }
 
     @Test
