@@ -27,6 +27,7 @@
 #define REMOVE_ONLY_OWN_WRITE 10
 #define ADOPTER_SPARES_FIRST_KEY 11
 #define FIRST_AT_CREATION_STAYS 12
+#define CLAIM_AT_TURN 13
 
 #ifndef WITHOUT
 #define WITHOUT 0
@@ -41,6 +42,7 @@ mtype = { ENTER, CLAIM, WAIT, CLEAN_UP, DONE };
 byte term = 1;
 bool besideEtcd;
 byte startedCalls;
+#define allClaim (startedCalls == CALLS && !besideEtcd)
 
 /* The queue of the lock, as of the end of the log. A revision of 0 means that the key is absent. */
 bool olderKey = true;
@@ -61,7 +63,7 @@ inline putKey() {
 inline execute() {
     if
     :: step == ENTER ->
-        creator = (createRevision == 0);
+        creator = (createRevision == 0); removesFirstKey = creator;
         if
         :: creator -> putKey(); createRevision = revision; firstAtCreation = !olderKey
         :: else -> ownWrite = modRevision
@@ -70,14 +72,15 @@ inline execute() {
     :: step == CLAIM ->
         needsClaim = has(CLAIM_ONLY_UNCHANGED_KEY) && modRevision != ownWrite;
         if
-        :: !needsClaim && createRevision != 0 -> putKey()
+        :: !needsClaim && createRevision != 0 ->
+            putKey(); first = !olderKey; removesFirstKey = olderKey && allClaim
         :: else
         fi
     :: step == CLEAN_UP ->
         if
         :: createRevision != 0 && (etcd
                 || (modRevision == ownWrite || !has(REMOVE_ONLY_OWN_WRITE))
-                && (creator || olderKey || !has(ADOPTER_SPARES_FIRST_KEY))) ->
+                && (removesFirstKey || olderKey || !has(ADOPTER_SPARES_FIRST_KEY))) ->
             removed = removed | ((besideEtcd && !repeated -> 0 : 1) << createRevision);
             deleteKey()
         :: else
@@ -134,7 +137,7 @@ inline onResult() {
 inline repeatLost(laterTerm) {
     if
     :: repeatable && sentTerm < laterTerm && (step != CLEAN_UP || !has(NO_REPEAT_OF_CLEAN_UP)
-            || startedCalls == CALLS && !besideEtcd) ->
+            || allClaim) ->
         queued++; repeated = true;
         repeatable = !has(QUEUE_ONLY_ONCE)
     :: else
@@ -170,7 +173,7 @@ active [CALLS] proctype call() {
     byte knownTerm = 1, appliedTerm = 1;
     /* The call. It compares `ownWrite` in its next transaction. */
     mtype step;
-    bool cancelled, creator, first, needsClaim;
+    bool cancelled, creator, removesFirstKey, first, needsClaim;
     byte place, ownWrite;
     /* Its present proposal. `entryAhead`: the member has yet to apply its entry. */
     byte queued, sentTerm, entryTerm;
@@ -219,7 +222,12 @@ end:
             entryAhead = false;
             repeatable = repeatable && !has(NO_REPEAT_AFTER_SNAPSHOT) }
     /* It reads that the key is first, or has lost its place. */
-    :: atomic { step == WAIT && createRevision == place && !olderKey -> grant() }
+    :: atomic { step == WAIT && createRevision == place && !olderKey ->
+            if
+            :: modRevision != ownWrite && !etcd && has(CLAIM_AT_TURN) ->
+                ownWrite = modRevision; removesFirstKey = false; begin(CLAIM)
+            :: else -> grant()
+            fi }
     :: atomic { step == WAIT && createRevision != place -> begin(DONE) }
     /* It notices that the client has given up. */
     :: atomic { step != DONE && !cancelled ->

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -201,12 +202,14 @@ public final class MemberServices {
 
     /// Adds locks and elections, which call the other services, and puts all behind the gate.
     private void guard(Services basic) {
+        BooleanSupplier allClaim =
+                () -> survey.allLastHadLevel(ReportedProgram.CLAIM_AT_TURN_LEVEL);
         Services all = basic
                 .with(LockService.class, new MemberLock(gate.guard(basic, CallOrigin.LOCK),
-                        context::checkPermissions, survey::allLastRanKvd))
+                        context::checkPermissions, allClaim))
                 .with(ElectionService.class, new MemberElection(
                         gate.guard(basic, CallOrigin.ELECTION), context::checkPermissions,
-                        survey::allLastRanKvd));
+                        allClaim));
         guarded.put(CallOrigin.CLIENT, gate.guard(all, CallOrigin.CLIENT));
         guarded.put(CallOrigin.PROCESS, gate.guard(all, CallOrigin.PROCESS));
     }

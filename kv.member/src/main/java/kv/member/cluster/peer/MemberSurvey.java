@@ -192,11 +192,12 @@ public final class MemberSurvey {
                 && programs().mayHaveEtcdBefore(first);
     }
 
-    /// Whether each other member has last reported kvd. Unlike [#programMix()], this holds while a
-    /// member is down.
-    public boolean allLastRanKvd() {
+    /// Whether each other member has last reported kvd of at least this level. Unlike
+    /// [#programMix()], this holds while a member is down.
+    public boolean allLastHadLevel(int level) {
         return membership.get().members().stream().allMatch(member -> member.id() == selfId
-                || lastProgram(member.id()).filter(ReportedProgram::isKvd).isPresent());
+                || lastProgram(member.id()).filter(last -> last.level().orElse(0) >= level)
+                        .isPresent());
     }
 
     /// Whether all members run kvd, some run etcd, or that is unknown. A response of kvd counts

@@ -28,7 +28,11 @@ public record ReportedProgram(EtcdRelease release, OptionalInt level, Optional<C
     /// The level of this release of kvd. A release that adds a kind of entry or an apply rule
     /// raises the level, and uses the addition only when all members have it
     /// ([ReportedPrograms#allHaveLevel(int)]).
-    public static final int LEVEL = 1;
+    public static final int LEVEL = 2;
+
+    /// The level from which a waiting `Lock` or `Campaign` claims its key again at its turn, if
+    /// another call has written the key.
+    public static final int CLAIM_AT_TURN_LEVEL = 2;
 
     /// The size and the use of the heap or the quota that a member has for stored data.
     ///

@@ -8,8 +8,8 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.RangeRequest.SortOrder;
 import kv.api.pb.etcdserverpb.RangeRequest.SortTarget;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
-import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.WatchCreateRequest;
 import kv.api.pb.mvccpb.KeyValue;
@@ -70,9 +70,10 @@ final class KeyQueue {
     }
 
     /// Creates the transaction that writes a key again, if it has not changed since it was read.
-    static TxnRequest rewrite(KeyValue read, ByteString value, long lease) {
+    /// Its second operation then reads the first key of the queue.
+    TxnRequest rewrite(KeyValue read, ByteString value, long lease) {
         return TxnRequest.newBuilder().addCompare(modifiedAt(read.getKey(), read.getModRevision()))
-                .addSuccess(put(read.getKey(), value, lease)).build();
+                .addSuccess(put(read.getKey(), value, lease)).addSuccess(get(first())).build();
     }
 
     /// Creates the transaction that deletes a key, if it has not changed since a revision.
@@ -107,14 +108,15 @@ final class KeyQueue {
 
     /// Waits until a client's key is the first.
     ///
+    /// @param first receives the read of that key
     /// @param lost runs instead of `first` if the key has lost its place meanwhile: its lease has
     ///     ended, or it was deleted and perhaps created again
     void awaitFirst(
-            ByteString key, long createRevision, Consumer<ResponseHeader> first, Runnable lost) {
+            ByteString key, long createRevision, Consumer<RangeResponse> first, Runnable lost) {
         RangeRequest own = RangeRequest.newBuilder().setKey(key).build();
         awaitTurn(createRevision, () -> services.range(own, found -> {
             if (found.getKvsCount() > 0 && found.getKvs(0).getCreateRevision() == createRevision) {
-                first.accept(found.getHeader());
+                first.accept(found);
             } else {
                 lost.run();
             }

@@ -46,15 +46,15 @@ final class LocalServices {
     /// @param kv stores the keys of the queue
     /// @param lease deletes a client's key when the client stops renewing its lease
     /// @param watch reports deleted keys
-    /// @param allRunKvd returns whether all members run kvd, and so claim the keys that they adopt
+    /// @param allClaim returns whether all members claim a key before they grant it
     record Backend(KvService kv, LeaseService lease, WatchService watch,
-            PermissionCheck permissions, BooleanSupplier allRunKvd) {
+            PermissionCheck permissions, BooleanSupplier allClaim) {
 
         static Backend of(
-                Services services, PermissionCheck permissions, BooleanSupplier allRunKvd) {
+                Services services, PermissionCheck permissions, BooleanSupplier allClaim) {
             return new Backend(services.find(KvService.class).orElseThrow(),
                     services.find(LeaseService.class).orElseThrow(),
-                    services.find(WatchService.class).orElseThrow(), permissions, allRunKvd);
+                    services.find(WatchService.class).orElseThrow(), permissions, allClaim);
         }
     }
 
@@ -110,19 +110,23 @@ final class LocalServices {
         }
     }
 
+    /// Whether no member grants a key that another call has written last, as etcd does.
+    boolean allMembersClaim() {
+        return backend.allClaim().getAsBoolean();
+    }
+
     /// Cleans up after a call that has ended, without its deadline. The client may have lost its
-    /// rights, so they are not checked. Among members of kvd, a clean-up that times out is
-    /// repeated. Beside etcd, a late one could take the key of a retry.
+    /// rights, so they are not checked. If [#allMembersClaim()], a clean-up that times out is
+    /// repeated. Otherwise a late one could take the key of a retry.
     ///
     /// @param request must change only what the call itself has written or found
     void cleanUp(TxnRequest request) {
-        boolean mayArriveLate = backend.allRunKvd().getAsBoolean();
         LocalServices attempt = onError(refusal -> {
-            if (isTimeout(refusal) && backend.allRunKvd().getAsBoolean()) {
+            if (isTimeout(refusal) && allMembersClaim()) {
                 cleanUp(request);
             }
         });
-        attempt.start(() -> backend.kv().txn(NestedCall.cleanUp(call, mayArriveLate), request,
+        attempt.start(() -> backend.kv().txn(NestedCall.cleanUp(call, allMembersClaim()), request,
                 attempt.reply(response -> { })));
     }
 

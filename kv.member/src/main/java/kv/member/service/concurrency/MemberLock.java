@@ -17,10 +17,10 @@ public final class MemberLock implements LockService {
     private final LocalServices.Backend backend;
 
     /// @param services this member's services, of which KV, lease and watch are used
-    /// @param allRunKvd returns whether all members run kvd
+    /// @param allClaim returns whether all members claim a key before they grant it
     public MemberLock(
-            Services services, PermissionCheck permissions, BooleanSupplier allRunKvd) {
-        backend = LocalServices.Backend.of(services, permissions, allRunKvd);
+            Services services, PermissionCheck permissions, BooleanSupplier allClaim) {
+        backend = LocalServices.Backend.of(services, permissions, allClaim);
     }
 
     @Override

@@ -3,6 +3,7 @@ package kv.member.service.concurrency;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import kv.api.KvException;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.ResponseHeader;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
@@ -72,16 +73,14 @@ abstract class QueuedCall<R extends MessageLite> {
         entry = queue.enter(key, value(ByteString.EMPTY), lease);
         services.undoableTxn(entry, response -> {
             ResponseHeader header = response.getHeader();
-            long firstRevision = row(response, 1).getCreateRevision();
             if (response.getSucceeded()) {
-                onCreated(new QueuePosition(key, lease, header.getRevision(), header),
-                        header.getRevision() == firstRevision);
+                var place = new QueuePosition(key, lease, header.getRevision(), header);
+                onCreated(place, isFirst(place, response));
             } else {
                 KeyValue found = row(response, 0);
                 long created = found.getCreateRevision();
                 proceed(queue.removeUnlessFirst(key, created, found.getModRevision()),
-                        () -> adopt(new QueuePosition(key, lease, created, header), found,
-                                created == firstRevision));
+                        () -> adopt(new QueuePosition(key, lease, created, header), found));
             }
         });
     }
@@ -90,12 +89,18 @@ abstract class QueuedCall<R extends MessageLite> {
         return response.getResponses(operation).getResponseRange().getKvs(0);
     }
 
+    /// @param response that of a write, whose second operation has read the first key of the queue
+    private static boolean isFirst(QueuePosition place, TxnResponse response) {
+        return row(response, 1).getCreateRevision() == place.createRevision();
+    }
+
     /// Continues after the key was created. A key that is first at once must stay, because a retry
     /// may be granted it without a write. But no retry can name a lease that the member has
     /// granted.
     private void onCreated(QueuePosition place, boolean first) {
-        proceed(first && clientGaveLease ? null
-                : KeyQueue.remove(place.key(), place.createRevision()), () -> await(place, first));
+        long revision = place.createRevision();
+        proceed(first && clientGaveLease ? null : KeyQueue.remove(place.key(), revision),
+                () -> await(place, revision, first));
     }
 
     /// Goes on after a write, or undoes it if the call has ended meanwhile.
@@ -113,9 +118,10 @@ abstract class QueuedCall<R extends MessageLite> {
     /// Adopts the key of an earlier call. A key that was first from its creation is never removed
     /// by its creator, so it need not be rewritten. That keeps etcd's revisions for a client that
     /// asks again for an uncontended lock.
-    private void adopt(QueuePosition place, KeyValue found, boolean first) {
-        Runnable claim = () -> claim(place, found, first);
-        if (value(found.getValue()).equals(found.getValue())) {
+    private void adopt(QueuePosition place, KeyValue found) {
+        ByteString value = value(found.getValue());
+        Runnable claim = () -> claim(place, found, value);
+        if (value.equals(found.getValue())) {
             queue.ifFirstAtCreation(
                     place.createRevision(), () -> complete(place, place.header()), claim);
         } else {
@@ -123,37 +129,46 @@ abstract class QueuedCall<R extends MessageLite> {
         }
     }
 
-    /// Writes the key again, so that the removal by an earlier call no longer matches it. As in
-    /// etcd, only a new value attaches the key to this call's lease.
-    private void claim(QueuePosition place, KeyValue found, boolean first) {
-        ByteString value = value(found.getValue());
+    /// Writes the key again, so that the removal by another call no longer matches it. As in etcd,
+    /// only a new value attaches the key to this call's lease.
+    private void claim(QueuePosition place, KeyValue found, ByteString value) {
         long lease = value.equals(found.getValue()) ? found.getLease() : place.lease();
-        services.undoableTxn(KeyQueue.rewrite(found, value, lease), response -> {
+        services.undoableTxn(queue.rewrite(found, value, lease), response -> {
             if (response.getSucceeded()) {
-                onClaimed(place, response.getHeader().getRevision(), first);
+                onClaimed(place, response.getHeader().getRevision(), isFirst(place, response));
             } else {
                 enterQueue(place.lease());
             }
         });
     }
 
+    /// No call was granted a key that is not first. One that is granted it later claims it again.
     private void onClaimed(QueuePosition place, long revision, boolean first) {
-        proceed(queue.removeUnlessFirst(place.key(), place.createRevision(), revision),
-                () -> await(place, first));
+        proceed(first || !services.allMembersClaim()
+                ? queue.removeUnlessFirst(place.key(), place.createRevision(), revision)
+                : KeyQueue.remove(place.key(), revision), () -> await(place, revision, first));
     }
 
-    private void await(QueuePosition place, boolean first) {
+    /// @param writtenRevision the revision of this call's last write
+    private void await(QueuePosition place, long writtenRevision, boolean first) {
         if (first) {
             complete(place, place.header());
         } else {
             queue.awaitFirst(place.key(), place.createRevision(),
-                    header -> onTurn(place, header), this::onKeyLost);
+                    own -> onTurn(place, writtenRevision, own), this::onKeyLost);
         }
     }
 
-    /// The reads of the queue have not shown that the client may still write its key.
-    private void onTurn(QueuePosition place, ResponseHeader header) {
-        services.denial(entry).ifPresentOrElse(this::onRefused, () -> complete(place, header));
+    /// If another call has written the key last, that call's removal may still be under way. The
+    /// reads of the queue have not shown that the client may still write its key.
+    private void onTurn(QueuePosition place, long writtenRevision, RangeResponse own) {
+        KeyValue found = own.getKvs(0);
+        if (found.getModRevision() != writtenRevision) {
+            claim(place, found, found.getValue());
+        } else {
+            services.denial(entry)
+                    .ifPresentOrElse(this::onRefused, () -> complete(place, own.getHeader()));
+        }
     }
 
     /// The client may have left before [#onCancelled] runs.

@@ -87,7 +87,7 @@ class ReportedProgramsTest {
                 some(KVD, kvd(0)).wantedRules(ApplyRules.ETCD_34, "3.4.0"));
         assertEquals(ETCD_3516, some(KVD).wantedRules(ETCD_3516, "3.5.0"));
         assertEquals(ETCD_3516, all(KVD, kvd(2), old).wantedRules(ApplyRules.CURRENT, "3.5.0"));
-        assertFalse(all(KVD, kvd(2)).allHaveLevel(2));
+        assertFalse(all(kvd(1), kvd(2)).allHaveLevel(2));
     }
 
     @Test

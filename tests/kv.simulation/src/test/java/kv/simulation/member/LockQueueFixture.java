@@ -43,7 +43,7 @@ final class LockQueueFixture {
     private final List<Watch> watches = new ArrayList<>();
     private final Services services;
     private BiPredicate<CallContext, MessageLite> holdCondition = (_, _) -> false;
-    private boolean allRunKvd = true;
+    private boolean allClaim = true;
 
     /// A request that is held back before it reaches the KV service.
     record HeldRequest(Runnable delivery, CallContext call, Reply<MessageLite> reply) {
@@ -98,17 +98,17 @@ final class LockQueueFixture {
 
     MemberLock locks() {
         return new MemberLock(
-                services, world.member().services().context()::checkPermissions, () -> allRunKvd);
+                services, world.member().services().context()::checkPermissions, () -> allClaim);
     }
 
     MemberElection elections() {
         return new MemberElection(
-                services, world.member().services().context()::checkPermissions, () -> allRunKvd);
+                services, world.member().services().context()::checkPermissions, () -> allClaim);
     }
 
     /// Lets the services believe that another member runs etcd.
     void runBesideEtcd() {
-        allRunKvd = false;
+        allClaim = false;
     }
 
     ServedCall newCall() {

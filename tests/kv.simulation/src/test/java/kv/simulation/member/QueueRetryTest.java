@@ -109,6 +109,61 @@ class QueueRetryTest {
 
     @ParameterizedTest
     @EnumSource
+    void aRetryThatGivesUpJustAsItsTurnComesLeavesTheQueue(CallType kind) {
+        giveUp(askAndExpectWait(kind));
+        HeldRequest cleanUp = giveUp(askAndExpectWait(kind));
+        queue.delete("k/1");
+
+        cleanUp.delivery().run();
+
+        assertEquals(List.of(), queue.keys());
+    }
+
+    /// An earlier call may wait at an etcd member, which grants the key without a write.
+    @Test
+    void besideEtcdARetrySparesItsKeyIfThatHasBecomeFirst() {
+        queue.runBesideEtcd();
+        giveUp(askAndExpectWait(CallType.LOCK));
+        HeldRequest cleanUp = giveUp(askAndExpectWait(CallType.LOCK));
+        queue.delete("k/1");
+
+        cleanUp.delivery().run();
+
+        assertEquals(List.of("k/2"), queue.keys());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCallThatClaimsAGrantedKeyAndGivesUpSparesIt(CallType kind) {
+        askAndExpectWait(kind);
+        queue.delete("k/1");
+        holdNextClaim();
+        ServedCall late = askAndExpectWait(kind);
+        queue.takeHeld().delivery().run();
+        queue.runUntilWritten();
+
+        late.leave();
+
+        assertEquals(List.of("k/2"), queue.keys());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCallWritesItsKeyAtItsTurnOnlyIfAnotherHasWrittenIt(CallType kind) {
+        askAndExpectWait(kind);
+        ServedCall third = ask(kind, 3);
+        queue.put("k/3", "note", 3);
+        queue.delete("k/1");
+        assertEquals(1, queue.rows().getFirst().getVersion());
+        queue.delete("k/2");
+
+        assertEquals("", third.refusal());
+        KeyValue claimed = queue.rows().getFirst();
+        assertEquals(List.of(text("note"), 3L), List.of(claimed.getValue(), claimed.getVersion()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aRetryThatGivesUpTooLeavesTheQueue(CallType kind) {
         HeldRequest cleanUp = giveUp(askAndExpectWait(kind));
         ServedCall retry = askAndExpectWait(kind);
