@@ -32,6 +32,7 @@ public final class KvdServer implements AutoCloseable {
     }
 
     /// Completes when the server serves clients. In a cluster this needs a majority of the members.
+    /// A member that joins is still a learner then, and refuses most calls until `/readyz` passes.
     ///
     /// If the server never becomes ready, the future fails: with a [StartException] if the last
     /// steps of the start are refused, with the error that has stopped the member, or with a

@@ -24,6 +24,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import kv.bundle.loader.BundleLoader;
+import kv.testing.Polling;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -147,7 +148,7 @@ class KvdServerIT {
     /// A learner would refuse the read.
     private static void awaitVoter(KvdServer server) throws Exception {
         server.ready().join();
-        assertTrue(post(server, "kv/range", "{'key':'YQ=='}").contains("'value':'Yg=='"));
+        Polling.await(() -> post(server, "kv/range", "{'key':'YQ=='}").contains("'value':'Yg=='"));
     }
 
     @Test
