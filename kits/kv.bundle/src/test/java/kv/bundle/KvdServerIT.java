@@ -23,8 +23,9 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import kv.bundle.loader.BundleLoader;
-import kv.testing.Polling;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -148,7 +149,9 @@ class KvdServerIT {
     /// A learner would refuse the read.
     private static void awaitVoter(KvdServer server) throws Exception {
         server.ready().join();
-        Polling.await(() -> post(server, "kv/range", "{'key':'YQ=='}").contains("'value':'Yg=='"));
+        while (!post(server, "kv/range", "{'key':'YQ=='}").contains("'value':'Yg=='")) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50)); // the test has a timeout
+        }
     }
 
     @Test
