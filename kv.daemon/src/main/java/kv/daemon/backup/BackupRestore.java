@@ -23,6 +23,8 @@ import kv.member.backup.archive.BackupHistory;
 import kv.member.backup.archive.BackupMoment;
 import kv.member.backup.archive.HistoryAncestry;
 import kv.member.backup.archive.HistoryLineage;
+import kv.member.backup.archive.PieceOrigin;
+import kv.member.cluster.ClusterBootstrap;
 import kv.member.loop.Clock;
 import kv.member.restore.RevisionBump;
 import kv.store.file.BrokenStore;
@@ -188,12 +190,33 @@ final class BackupRestore implements Callable<Integer> {
             Optional<RestorePoint> point = backup.parent(lineage)
                     .map(parent -> new RestorePoint(parent, lineage.parentIndex(), Long.MAX_VALUE))
                     .filter(restored -> !restored.snapshots().isEmpty());
-            if (point.isPresent() && backup.writer(history).orElseThrow().clusterId()
-                    == member.cluster().idBoundTo(point.get().name())) {
+            if (point.isPresent() && isLateFor(point.get(), backup, history)) {
                 return point;
             }
         }
         return Optional.empty();
+    }
+
+    /// Whether the other members have restored a point, and have then written a history.
+    ///
+    /// @throws SnapshotFailure if the writer is not one of the others. The command is then being
+    ///     repeated after a later disaster, and would leave out that history
+    private boolean isLateFor(RestorePoint point, HistoryAncestry backup, BackupHistory history)
+            throws IOException {
+        ClusterBootstrap ids = member.cluster().idsBoundTo(point.name());
+        PieceOrigin writer = backup.writer(history).orElseThrow();
+        if (writer.clusterId() != ids.clusterId()) {
+            return false;
+        }
+        if (ids.others().stream().noneMatch(other -> other.id() == writer.memberId())) {
+            throw SnapshotFailure.because("this command has restored a cluster before, which has"
+                    + " written history " + history.id() + ". Next: to restore that history, repeat"
+                    + " kvd init restore, or give all members a new --initial-cluster-token.");
+        }
+        err.println("warning: the other members have already written history " + history.id()
+                + ". This member gets those writes only from them. If they are lost, restore all"
+                + " members with a new --initial-cluster-token.");
+        return true;
     }
 
     private BackupReplay newReplay(HistoryAncestry backup, RestorePoint point) {

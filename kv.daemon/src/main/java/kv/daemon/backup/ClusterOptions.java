@@ -54,10 +54,10 @@ final class ClusterOptions {
         return token.orElse("restored") + "-" + data;
     }
 
-    /// The id that the cluster gets after [#bindToken].
-    long idBoundTo(String data) {
+    /// The ids that the cluster and its members get after [#bindToken].
+    ClusterBootstrap idsBoundTo(String data) {
         return ClusterBootstrap.of(name,
-                Flags.cluster(initialCluster, tokenBoundTo(data), peerUrls, _ -> true)).clusterId();
+                Flags.cluster(initialCluster, tokenBoundTo(data), peerUrls, _ -> true));
     }
 
     /// The initial members with their ids.

@@ -14,7 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
+import kv.api.pb.etcdserverpb.Metadata;
+import kv.member.backup.archive.HistoryLineage;
+import kv.member.backup.archive.WriterNotes;
 import kv.member.offline.StoppedMemberState;
 import kv.store.file.DiskFiles;
 import kv.store.wal.SalvagedLog;
@@ -45,8 +49,12 @@ class BackupClusterTest {
 
     /// @return the id of the restored cluster
     private long restore(String... flags) {
+        return restoredIds(flags).getClusterID();
+    }
+
+    private Metadata restoredIds(String... flags) {
         return StoppedMemberState.ids(SalvagedLog.read(WalDirectory.of(DiskFiles.INSTANCE,
-                run(0, flags).resolve("member/wal")))).orElseThrow().getClusterID();
+                run(0, flags).resolve("member/wal")))).orElseThrow();
     }
 
     /// @return the data directory
@@ -91,6 +99,28 @@ class BackupClusterTest {
 
         history.writeLog(11, 11);
         assertNotEquals(first, restore(flags));
+    }
+
+    @Test
+    void theSameCommandServesALateMemberButNoLaterDisaster() throws IOException {
+        String[] first = {MEMBERS, "--each-member", "--initial-cluster-token=new"};
+        Metadata ids = restoredIds(first);
+        var lineage = new HistoryLineage(HistoryLineage.Kind.RESTORED, "a", 10, 60_000);
+        var later = new HistoryFixture(history.directory(), "b", 60_000,
+                new WriterNotes(lineage, Optional.empty(), 0, 0), ids.getClusterID(),
+                ids.getNodeID());
+        later.writeSnapshot(20);
+        later.writeLog(21, 25);
+
+        assertEquals(ids.getClusterID(), restore(MEMBERS, first[1], first[2], "--name=other",
+                "--initial-advertise-peer-urls=http://localhost:2381"));
+        assertTrue(printed.contains("have already written history b"), printed);
+
+        run(1, MEMBERS, first[1], first[2], "--dry-run");
+        assertFalse(Files.exists(run(1, first).resolve("member")));
+        assertTrue(printed.contains("has restored a cluster before"), printed);
+        run(0, MEMBERS, first[1], "--initial-cluster-token=newer");
+        assertTrue(printed.contains("restored index 25"), printed);
     }
 
     @Test
