@@ -37,6 +37,13 @@ class ConfirmationsTest {
     private Path directory;
 
     @Test
+    void anImportDoesNotChooseBetweenKeepingAndUndoingLaterChanges() {
+        assertEquals(128, shell.run("import keys.json --update --overwrite"));
+        shell.assertPrinted("use either --update");
+        assertEquals(List.of(), shell.sentRequests);
+    }
+
+    @Test
     void aCommandDoesNotRunIfItsFileCannotBeOpened() {
         for (String redirection : List.of("> %s", ">>%s; cat", "2>/dev/null >%s")) {
             assertNotEquals(0,

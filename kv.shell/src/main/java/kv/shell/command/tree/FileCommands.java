@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import kv.api.process.DurableFile;
 import kv.api.text.TextFileReader;
-import kv.client.copy.CopyOptions;
 import kv.client.copy.Export;
 import kv.client.copy.ExportReader;
 import kv.client.copy.Import;
@@ -191,6 +190,10 @@ public final class FileCommands {
             if (arguments.size() != 1) {
                 throw Invocation.badArguments("import needs one file");
             }
+            if (update && writes.options().replaceUpTo() != 0) {
+                throw Invocation.badArguments("use either --update, which keeps later changes and"
+                        + " deletions, or --overwrite, which undoes them");
+            }
             TtlUse ttlUse = TtlUse.chosen(applyTtl, permanent).orElseThrow(
                     () -> Invocation.badArguments("use either --apply-ttl or --no-leases"));
             Optional<RecordEncoding> stated = encoding.stated();
@@ -208,10 +211,9 @@ public final class FileCommands {
         private int put(ImportFile file) throws IOException {
             try (OutcomeReport report = new OutcomeReport(kvsh, "import", writes, file.keyCount());
                     ConnectedKeys keys = new ConnectedKeys(kvsh.connection())) {
-                CopyOptions options = writes.options();
-                var load = new Import(
-                        keys, new ConnectedLeases(kvsh.connection()), options, permanent, report);
-                if (update && options.replaceUpTo() == 0) {
+                var load = new Import(keys, new ConnectedLeases(kvsh.connection()),
+                        writes.options(), permanent, report);
+                if (update) {
                     load.update(file, keys);
                 } else {
                     load.run(file);
