@@ -32,7 +32,10 @@ final class Mirror {
     private static final ByteSequence ZERO_BYTE = ByteSequence.from(new byte[1]);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
     private static final int MAX_CHECKS_BEHIND = 2;
-    private static final int PAGE_KEYS = 2000;
+    private static final int FIRST_PAGE_KEYS = 16;
+    private static final int MAX_PAGE_KEYS = 2000;
+    /// Well below the 4 MiB that a client accepts by default.
+    private static final long PAGE_BYTES = 1 << 20;
 
     /// Completes with the first load.
     final CompletableFuture<Void> started = new CompletableFuture<>();
@@ -43,7 +46,6 @@ final class Mirror {
     private final ByteSequence end;
     private final Cache cache;
     private Round round;
-    private int pageKeys = PAGE_KEYS;
     private boolean isClosed;
 
     Mirror(Client client, ByteSequence prefix, Cache cache) {
@@ -105,6 +107,7 @@ final class Mirror {
         private long loaded;
         /// The revision up to which the watch has reported.
         private long reached;
+        private int pageKeys = FIRST_PAGE_KEYS;
         private long target;
         private int checksBehind;
 
@@ -126,13 +129,18 @@ final class Mirror {
             GetOption page = GetOption.builder().withRange(end).withRevision(revision)
                     .withLimit(pageKeys).build();
             Call.start(() -> kv.get(from, page), watch::isOpen,
-                    answer -> onPage(answer, revision, keys), this::onPageRefusal);
+                    answer -> onPage(answer, revision, keys),
+                    refusal -> onPageRefusal(refusal, () -> load(from, revision, keys)));
         }
 
         private void onPage(GetResponse page, long asked, Map<ByteSequence, KeyValue> keys) {
             long revision = asked == 0 ? page.getHeader().getRevision() : asked;
             page.getKvs().forEach(entry -> keys.put(entry.getKey(), entry));
             if (page.isMore()) {
+                long bytes = page.getKvs().stream()
+                        .mapToLong(entry -> entry.getKey().size() + entry.getValue().size()).sum();
+                pageKeys = Math.clamp(pageKeys * PAGE_BYTES / Math.max(bytes, 1), 1,
+                        Math.min(4 * pageKeys, MAX_PAGE_KEYS));
                 load(page.getKvs().getLast().getKey().concat(ZERO_BYTE), revision, keys);
                 return;
             }
@@ -144,10 +152,11 @@ final class Mirror {
             started.complete(null);
         }
 
-        private void onPageRefusal(EtcdException refusal) {
-            boolean isTooLarge = refusal.getErrorCode() == ErrorCode.RESOURCE_EXHAUSTED;
-            if (isTooLarge && pageKeys > 1 || refusal.getErrorCode() == ErrorCode.OUT_OF_RANGE) {
-                pageKeys = isTooLarge ? Math.ceilDiv(pageKeys, 4) : pageKeys;
+        private void onPageRefusal(EtcdException refusal, Runnable loadAgain) {
+            if (refusal.getErrorCode() == ErrorCode.RESOURCE_EXHAUSTED && pageKeys > 1) {
+                pageKeys = Math.ceilDiv(pageKeys, 4);
+                loadAgain.run();
+            } else if (refusal.getErrorCode() == ErrorCode.OUT_OF_RANGE) {
                 startOver();
             } else {
                 watch.close();

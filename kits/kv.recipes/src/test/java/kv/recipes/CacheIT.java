@@ -1,9 +1,11 @@
 package kv.recipes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.etcd.jetcd.Client;
+import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -75,6 +77,18 @@ class CacheIT extends Testbed {
                         .maxInboundMessageSize(3000).build();
                 Cache cache = Cache.open(narrow, "c/", LONG)) {
             assertEquals(9, cache.view().entries().size());
+        }
+    }
+
+    /// A member builds each response, even one that the client then rejects.
+    @Test
+    void asksForNoOversizedResponseIfTheValuesAreAlike() throws Exception {
+        for (int i = 0; i < 100; i++) {
+            put("c/" + i, "x".repeat(50_000));
+        }
+        try (Cache cache = Cache.open(client, "c/", LONG)) {
+            assertEquals(100, cache.view().entries().size());
+            assertFalse(faults.statuses.contains(Status.Code.RESOURCE_EXHAUSTED));
         }
     }
 

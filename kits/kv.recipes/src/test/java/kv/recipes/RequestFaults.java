@@ -10,11 +10,15 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Delays single requests of a client, or loses their answers. Thread-safe.
 final class RequestFaults implements ClientInterceptor {
+
+    /// How the client's requests have ended.
+    final Set<Status.Code> statuses = ConcurrentHashMap.newKeySet();
 
     private final Map<String, Fault> next = new ConcurrentHashMap<>();
     private volatile String dropped = "";
@@ -51,6 +55,21 @@ final class RequestFaults implements ClientInterceptor {
         return fault;
     }
 
+    private <Q, R> ClientCall<Q, R> recorded(ClientCall<Q, R> call) {
+        return new SimpleForwardingClientCall<>(call) {
+            @Override
+            public void start(Listener<R> listener, Metadata headers) {
+                call.start(new SimpleForwardingClientCallListener<>(listener) {
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        statuses.add(status.getCode());
+                        super.onClose(status, trailers);
+                    }
+                }, headers);
+            }
+        };
+    }
+
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options,
             Channel channel) {
@@ -58,7 +77,7 @@ final class RequestFaults implements ClientInterceptor {
             delayNext(dropped);
         }
         Fault fault = next.remove(method.getBareMethodName());
-        ClientCall<Q, R> call = channel.newCall(method, options);
+        ClientCall<Q, R> call = recorded(channel.newCall(method, options));
         return fault == null ? call : new SimpleForwardingClientCall<>(call) {
             private Q request;
 
