@@ -78,17 +78,24 @@ public final class Registration implements AutoCloseable {
                     if (!response.getEvents().isEmpty()) {
                         startOver(Duration.ZERO);
                     }
-                }, this::read).endAfter(Subscription.READ_INTERVAL);
+                }, () -> read(isCurrent())).endAfter(Subscription.READ_INTERVAL);
     }
 
-    private void read() {
-        Call.start(() -> kv.get(key), isCurrent(), answer -> {
+    /// A refusal, as for a user who may only write, is no reason to give the key up.
+    private void read(BooleanSupplier wanted) {
+        Call.start(() -> kv.get(key), wanted, answer -> {
             if (answer.getKvs().isEmpty()) {
                 startOver(Duration.ZERO);
             } else {
                 watchFrom(answer.getHeader().getRevision());
             }
-        }, this::onRefusal);
+        }, refusal -> {
+            if (Failures.report("the check of " + key.toString(UTF_8), refusal)) {
+                Loop.after(ttl, () -> read(wanted));
+            } else {
+                stop(() -> { });
+            }
+        });
     }
 
     private void onRefusal(EtcdException refusal) {

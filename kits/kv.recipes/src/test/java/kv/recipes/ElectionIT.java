@@ -3,12 +3,17 @@ package kv.recipes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.auth.Permission;
+import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import kv.junit.KvdCluster;
 import kv.testing.Polling;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +90,33 @@ class ElectionIT extends Testbed {
 
         Registration.open(client, "worker", "c", LONG).close();
         awaitKeys("worker", 0);
+    }
+
+    @Test
+    @Tag("long")
+    void aRegistrationStaysIfItsUserMayOnlyWrite() throws Exception {
+        try (KvdCluster guarded = KvdCluster.builder().members(1).rootPassword("pw")
+                        .user("app", "pw", "app/").build().start();
+                Client root = logIn(guarded, "root");
+                Client app = logIn(guarded, "app")) {
+            root.getAuthClient().roleGrantPermission(bytes("app"), bytes("worker"),
+                    ByteSequence.EMPTY, Permission.Type.WRITE).join();
+            Registration registration = Registration.open(app, "worker", "a", SHORT_TTL);
+            try (registration) {
+                long revision = root.getKVClient().get(bytes("worker")).join().getKvs().getFirst()
+                        .getModRevision();
+                Polling.await(() -> faults.statuses.contains(Status.Code.PERMISSION_DENIED));
+                faults.statuses.clear();
+                Polling.await(() -> faults.statuses.contains(Status.Code.PERMISSION_DENIED));
+                assertEquals(revision,
+                        root.getKVClient().get(bytes("worker")).join().getHeader().getRevision());
+            }
+        }
+    }
+
+    private Client logIn(KvdCluster cluster, String user) {
+        return Client.builder().endpoints(cluster.clientUrls()).user(bytes(user))
+                .password(bytes("pw")).interceptor(faults).build();
     }
 
     @Test
