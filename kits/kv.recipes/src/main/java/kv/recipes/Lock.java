@@ -73,6 +73,7 @@ public final class Lock {
     private TimeoutException timedOut(Duration timeout, Optional<ByteSequence> ahead) {
         return new TimeoutException(queue.name + " was not acquired in " + timeout.toMillis()
                 + " ms: " + ahead.map(key -> "it was queued behind the key " + key.toString(UTF_8))
-                        .orElse("the cluster has not answered"));
+                        .orElse(timeout.isPositive() ? "the cluster has not answered"
+                                : "that is no time for a request, so use tryAcquire()"));
     }
 }

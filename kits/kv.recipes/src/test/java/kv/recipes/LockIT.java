@@ -66,6 +66,8 @@ class LockIT extends Testbed {
         try (Hold hold = rival.acquire(LONG)) {
             assertEquals(Optional.empty(), lock.tryAcquire());
             assertThrows(TimeoutException.class, () -> lock.acquire(Duration.ofMillis(100)));
+            assertTrue(assertThrows(TimeoutException.class, () -> lock.acquire(Duration.ZERO))
+                    .getMessage().contains("use tryAcquire()"));
             awaitKeys("lock/", 1);
             var waiting = new FutureTask<>(() -> lock.acquire(LONG));
             Thread thread = Thread.ofVirtual().start(waiting);
