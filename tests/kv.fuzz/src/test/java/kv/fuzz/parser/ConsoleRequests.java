@@ -28,7 +28,8 @@ final class ConsoleRequests {
               "if": [{"key": "/a", "target": "version", "is": ">", "value": "0"}],
               "then": [{"do": "put", "key": "/a", "value": "b", "lease": "7"}],
               "else": [{"do": "get", "key": "/a", "prefix": true}],
-              "call": "leases/revoke", "request": {"id": "7"}
+              "call": "leases/revoke", "request": {"id": "7"},
+              "encoding": "text", "applyTtl": false
             }""").getAsJsonObject();
     private static final List<String> PAGES = List.of(
             "GET /keys\nCookie: a=b\nAccept-Encoding: gzip\nIf-None-Match: \"1\"",
