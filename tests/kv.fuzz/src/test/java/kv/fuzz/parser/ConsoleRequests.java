@@ -28,8 +28,7 @@ final class ConsoleRequests {
               "if": [{"key": "/a", "target": "version", "is": ">", "value": "0"}],
               "then": [{"do": "put", "key": "/a", "value": "b", "lease": "7"}],
               "else": [{"do": "get", "key": "/a", "prefix": true}],
-              "call": "leases/revoke", "request": {"id": "7"},
-              "encoding": "text", "applyTtl": false
+              "call": "leases/revoke", "request": {"id": "7"}, "encoding": "text"
             }""").getAsJsonObject();
     private static final List<String> PAGES = List.of(
             "GET /keys\nCookie: a=b\nAccept-Encoding: gzip\nIf-None-Match: \"1\"",
@@ -78,7 +77,7 @@ final class ConsoleRequests {
         }
         values.add(name, switch (schema.get("type").getAsString()) {
             case "integer" -> new JsonPrimitive(name.equals("to") ? 4 : 3);
-            case "boolean" -> new JsonPrimitive(true);
+            case "boolean" -> new JsonPrimitive(!name.equals("applyTtl")); // excludes `permanent`
             default -> EXAMPLES.has(name) ? EXAMPLES.get(name) : new JsonPrimitive("a");
         });
     }
