@@ -134,7 +134,7 @@ class LeaderRequestsTest {
 
     /// Otherwise the lease would seem to be alive without its key, which it never was.
     @Test
-    void aLeaseThatEndsBeforeItsKeysAreListedIsMissing() {
+    void aLeaseThatEndsWhileItsListWaitsForMemoryIsListedWhole() {
         attachKey();
         ReadBudget others = reserveAllButHalfOfTheKey();
         AwaitedReply<LeaseTimeToLiveResponse> reply = askForKeys();
@@ -143,7 +143,7 @@ class LeaderRequestsTest {
                 LeaseRevokeRequest.newBuilder().setID(LEASE).build()));
         others.close();
 
-        assertEquals(-1, await(reply).getTTL());
+        assertEquals(List.of(LEASED_KEY), await(reply).getKeysList());
     }
 
     @Test
