@@ -75,6 +75,7 @@ class RestoreGoalTest {
         the end of the first | a S5 L6-10; b GAP:a:10 S20 | time 10 | a from 5 to 10
         the start of the second | a S5 L6-10; b GAP:a:10 S20 | time 20 | b from 20 to 20
         no writes are missing | a S5 L6-10; b GAP:a:10 t100 S10 | time 50 | a from 5 to 10
+        the second has lost writes | a S5 L6-10; b FORCED:a:8 t100 S8 | time 50 | ! backup ends at
         the second is restored | a S5 L6-10; b RESTORED:a:10 S20 | time 15 | ! the backup ends at
         the second has no snapshot | a S5 L6-10; b GAP:a:10 L21-20 | time 15 \
         | ! or a later moment
@@ -154,6 +155,22 @@ class RestoreGoalTest {
             String histories, String goal, boolean warns) throws IOException {
         find(SketchedBackup.of(histories), goal);
         assertEquals(warns, err.toString(UTF_8).contains("has a higher revision"));
+    }
+
+    @Test
+    void aPointIsNamedByItsHistoryAndItsIndexOrRevision() throws IOException {
+        BackupArchive archive = SketchedBackup.of("a S5 L6-10");
+        assertEquals("a-7", find(archive, "time 7").name());
+        assertEquals("a-revision-7", find(archive, "revision 7").name());
+    }
+
+    @Test
+    void theChosenHistoryDoesNotReachTheStartOfTheNext() throws IOException {
+        BackupArchive archive = SketchedBackup.of("a S5 L6-10; b GAP:a:10 t100 S10");
+        var goal = new RestoreGoal(RestoreGoal.Coordinate.TIME, 110);
+
+        assertThrows(SnapshotFailure.class, () -> goal.find(
+                archive, archive.histories().subList(0, 1), new PrintStream(err, true, UTF_8)));
     }
 
     @Test

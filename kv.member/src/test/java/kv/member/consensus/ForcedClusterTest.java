@@ -3,10 +3,12 @@ package kv.member.consensus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.google.protobuf.ByteString;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.pb.etcdserverpb.Metadata;
 import kv.member.cluster.ClusterBootstrap;
 import kv.member.cluster.ConfChanges;
@@ -77,6 +79,17 @@ class ForcedClusterTest {
     void needsNoVotesForTheRemovalOfTheOthers() {
         propose(2, 3);
         assertEquals(List.of(2L, 3L), removedAfterForce());
+    }
+
+    @Test
+    void appendsALeadersFirstCommandBeforeTheRemovals() {
+        var command = InternalRaftRequest.newBuilder().setID(7).build();
+        RecoveredLog forced = open().forced(THREE, last -> Optional.of(command));
+        forced.wal().close();
+
+        List<EncodedEntry> added = forced.found().entries().subList(3, 6);
+        assertEquals(List.of(4L, 5L, 6L), added.stream().map(EncodedEntry::index).toList());
+        assertEquals(command.toByteString(), ByteString.copyFrom(added.getFirst().content()));
     }
 
     @Test

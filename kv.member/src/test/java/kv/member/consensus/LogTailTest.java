@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
+import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.member.consensus.command.CommandPayload;
 import kv.raft.model.ConfState;
 import kv.raft.model.Entry;
@@ -15,6 +17,7 @@ import kv.raft.model.EntryKind;
 import kv.raft.model.HardState;
 import kv.raft.model.InvariantError;
 import kv.raft.model.LogStorage;
+import kv.raft.model.Payload;
 import kv.raft.model.SnapshotMeta;
 import kv.store.wal.WalPosition;
 import org.junit.jupiter.api.Test;
@@ -45,6 +48,17 @@ class LogTailTest {
                 LongStream.rangeClosed(2, 7).map(log::term).boxed().toList());
         assertEquals(4, log.firstIndex());
         assertEquals(6, log.lastIndex());
+    }
+
+    @Test
+    void aTermBeginsWithTheCommandForTheEndOfTheLog() {
+        LogTail log = tail(NO_LIMIT);
+        assertEquals(Payload.EMPTY, log.firstPayloadAfter(3));
+
+        var command = InternalRaftRequest.newBuilder().setID(7).build();
+        log.beginTermsWith(last -> Optional.of(command).filter(any -> last == 3));
+        assertEquals(command, ((CommandPayload) log.firstPayloadAfter(3)).decoded());
+        assertEquals(Payload.EMPTY, log.firstPayloadAfter(4));
     }
 
     @Test

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import kv.api.pb.etcdserverpb.Metadata;
 import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.StorageEngine;
 import kv.api.spi.storage.Table;
@@ -35,9 +37,12 @@ import kv.store.wal.Wal;
 import kv.store.wal.WalContents;
 import kv.store.wal.WalDirectory;
 import kv.store.wal.WalPosition;
+import kv.store.wal.WalSnapshot;
 import kv.store.wal.WalState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A member starts with the log, the position and the members that its files have.
 class RecoveredLogTest {
@@ -160,6 +165,20 @@ class RecoveredLogTest {
 
         append(1, write(2, 4));
         assertFalse(open(1).looksRestored());
+    }
+
+    /// Index 2 has the first entry of the sole voter's first leader.
+    @ParameterizedTest
+    @CsvSource({"1, 2, true, true", "1, 3, true, false", "2, 2, false, false"})
+    void dataWithAPendingBumpLooksRestoredUntilAnElection(
+            long index, long currentTerm, boolean awaitsBump, boolean looksRestored) {
+        Wal.createAfter(directory(), Metadata.newBuilder().setNodeID(1).build().toByteString(),
+                new WalSnapshot(index, 2, ByteString.EMPTY), new WalState(currentTerm, 0, index));
+        storeInEngine(index, 2, ALONE);
+
+        RecoveredLog log = open(1);
+        assertEquals(awaitsBump, log.awaitsBump());
+        assertEquals(looksRestored, log.looksRestored());
     }
 
     @Test

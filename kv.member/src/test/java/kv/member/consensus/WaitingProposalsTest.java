@@ -2,12 +2,15 @@ package kv.member.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.InternalRaftRequest;
 import kv.api.service.ClientCall;
+import kv.member.call.UndoableCall;
 import kv.member.consensus.command.CommandPayload;
 import kv.member.consensus.command.PendingProposal;
 import kv.member.consensus.command.ProposalRegistry;
@@ -103,6 +106,26 @@ class WaitingProposalsTest {
         assertEquals(2, outcomes.size());
         assertEquals(1, registry.size(), "only one is under way");
         assertEquals(List.of(), waiting.applied(3));
+    }
+
+    @Test
+    void aWriteThatIsToBeUndoneIsAwaitedLongerOnceItIsUnderWay() {
+        ClientCall left = ClientCall.unlimited();
+        left.cancel();
+        var undoable = (UndoableCall) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {UndoableCall.class},
+                (proxy, method, arguments) -> method.invoke(left, arguments));
+        PendingProposal underWay = enter(1);
+        underWay.madeBy(undoable, WritePriority.NORMAL);
+        underWay.handOver(2, true);
+        enter(2).madeBy(undoable, WritePriority.NORMAL);
+        long endNs = DEADLINE + TimeUnit.MINUTES.toNanos(5);
+
+        waiting.tick(endNs - 1);
+        assertEquals(List.of("2: context deadline exceeded"), outcomes);
+
+        waiting.tick(endNs);
+        assertEquals(2, outcomes.size());
     }
 
     @Test

@@ -66,17 +66,21 @@ class ProposerTest {
 
     @Test
     void refusesUserNamesThatTheOtherMembersWouldDecodeDifferently() {
-        var caller = new Identity("who" + Character.MIN_HIGH_SURROGATE, 1);
-        var callers = (CallerIdentifier) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {CallerIdentifier.class}, (proxy, method, arguments) -> caller);
-        var asCaller = new Proposer(new RequestIds(-1, 1), registry, proposed::add, Clock.SYSTEM,
-                callers, new Proposer.Limits(
-                        () -> 0, () -> 0, MAX_REQUEST_BYTES, 1, ProposalCheck.NONE));
-
-        var refusal = assertThrows(KvException.class, () -> asCaller.propose(
-                ClientCall.unlimited(), InternalRaftRequest.newBuilder(), Waiter.NONE));
+        putAs("who");
+        var refusal =
+                assertThrows(KvException.class, () -> putAs("who" + Character.MIN_HIGH_SURROGATE));
 
         assertEquals(Optional.of(ErrorCode.PERMISSION_DENIED), refusal.code());
+        assertEquals(1, proposed.size());
+    }
+
+    private void putAs(String user) {
+        var caller = new Identity(user, 1);
+        var callers = (CallerIdentifier) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {CallerIdentifier.class}, (proxy, method, arguments) -> caller);
+        new Proposer(new RequestIds(-1, 1), registry, proposed::add, Clock.SYSTEM, callers,
+                new Proposer.Limits(() -> 0, () -> 0, MAX_REQUEST_BYTES, 1, ProposalCheck.NONE))
+                .propose(ClientCall.unlimited(), InternalRaftRequest.newBuilder(), Waiter.NONE);
     }
 
     @Test

@@ -4,11 +4,14 @@ import static kv.simulation.member.LockQueueFixture.NAME;
 import static kv.simulation.member.LockQueueFixture.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.v3electionpb.CampaignRequest;
@@ -18,8 +21,10 @@ import kv.api.pb.v3electionpb.LeaderRequest;
 import kv.api.pb.v3electionpb.LeaderResponse;
 import kv.api.pb.v3electionpb.ProclaimRequest;
 import kv.api.pb.v3electionpb.ResignRequest;
+import kv.api.service.AwaitedReply;
 import kv.api.service.ElectionService;
 import kv.api.service.ReplyStream;
+import kv.member.call.DataWithholding;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -204,6 +209,31 @@ class ElectionServiceTest {
 
         assertEquals(List.of(), queue.openWatches());
         assertEquals(List.of(END), observer.seen);
+    }
+
+    @Test
+    void onlyWithheldDataKeepsItsCodeSoThatClientsTurnToAnotherMember() {
+        List<StatusCode> codes = new ArrayList<>();
+        for (KvException refusal
+                : List.of(DataWithholding.refusal(), new KvException(ErrorCode.NO_LEADER))) {
+            queue.holdNext((_, request) -> request instanceof RangeRequest);
+            var reply = new AwaitedReply<LeaderResponse>();
+            queue.elections().leader(queue.newCall(), LEADER_REQUEST, reply);
+            queue.takeHeld().reply().fail(refusal);
+            queue.runUntilIdle();
+            assertTrue(reply.future().isDone());
+            codes.add(assertThrows(KvException.class, reply::await).status());
+        }
+        assertEquals(List.of(StatusCode.UNAVAILABLE, StatusCode.UNKNOWN), codes);
+    }
+
+    @Test
+    void withheldDataFailsTheStreamOfAnObserver() {
+        observe();
+        queue.openWatches().getFirst().responses().fail(DataWithholding.refusal());
+        queue.runUntilIdle();
+
+        assertEquals(List.of(DataWithholding.refusal().getMessage()), observer.seen);
     }
 
     private ServedCall observe() {
