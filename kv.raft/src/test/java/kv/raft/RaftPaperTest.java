@@ -24,6 +24,7 @@ import kv.raft.model.Message.HeartbeatResponse;
 import kv.raft.model.Message.InstallSnapshot;
 import kv.raft.model.Message.Vote;
 import kv.raft.model.Message.VoteResponse;
+import kv.raft.model.Payload;
 import kv.raft.model.ReadState;
 import kv.raft.model.SnapshotMeta;
 import kv.raft.model.SoftState.RoleKind;
@@ -350,6 +351,19 @@ class RaftPaperTest {
             member.step(append(3, new EntryId(2, 3), 3, entry(3, 4)));
             assertEquals(List.of(true), member.take().stream()
                     .map(sent -> ((AppendResponse) sent).rejected()).toList());
+        }
+
+        @Test
+        void aLeaderWithoutASnapshotSendsNothingToAMemberBehindItsLog() {
+            member.elect();
+            member.node().propose(List.of(Payload.EMPTY, Payload.EMPTY));
+            member.take();
+            member.step(AppendResponse.accept(1, 2, member.term(), 3));
+            member.take();
+            member.disk().compact(3);
+
+            member.step(AppendResponse.accept(1, 3, member.term(), 1));
+            assertEquals(List.of(), member.take());
         }
 
         @Test

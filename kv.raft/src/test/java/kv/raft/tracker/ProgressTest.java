@@ -32,6 +32,26 @@ class ProgressTest {
     }
 
     @Test
+    void aMessageLeavesTheWindowWithItsLastEntry() {
+        progress.becomeReplicate();
+        progress.sent(3, 10 * 3, 0);
+        progress.sent(1, 10 * 1, 0);
+        progress.inflights().freeTo(2);
+        assertTrue(progress.isWindowFull());
+        progress.inflights().freeTo(3);
+        assertFalse(progress.isWindowFull());
+    }
+
+    @Test
+    void aSuspectedLossLetsAFullStreamProbe() {
+        progress.becomeReplicate();
+        progress.sent(1, 100, 0);
+        assertTrue(progress.isPaused());
+        progress.suspectLoss();
+        assertFalse(progress.isPaused());
+    }
+
+    @Test
     void aRejectedProbeContinuesAtTheHintButNotBelowTheMatch() {
         assertTrue(progress.retreat(9, 5));
         assertEquals(6, progress.next());
