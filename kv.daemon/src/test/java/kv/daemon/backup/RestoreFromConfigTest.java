@@ -101,9 +101,9 @@ class RestoreFromConfigTest implements Providers {
         assertEquals(Optional.of(Path.of("keys")), askedKeyFile);
     }
 
-    /// The new history is that of members which were restored earlier, and have been started.
+    /// The new history is that of the restored member, whose writes the old end lacks.
     @Test
-    void theCommandOfInitRestoresTheSameMomentAfterTheBackupHasGrown() throws IOException {
+    void theCommandOfInitIsRefusedAfterItsClusterHasWrittenToTheBackup() throws IOException {
         Path backup = temp.resolve("backup");
         String[] command = initRestoreCommand();
         String first = restore(0, "backup", command);
@@ -116,9 +116,9 @@ class RestoreFromConfigTest implements Providers {
         Files.move(temp.resolve("data"), temp.resolve("first-data"));
         Files.move(temp.resolve("wal"), temp.resolve("first-wal"));
 
-        for (String output : List.of(first, restore(0, "backup", command))) {
-            assertTrue(output.contains("restored index 5, revision 6"), output);
-        }
+        assertTrue(first.contains("restored index 5, revision 6"), first);
+        String second = restore(1, "backup", command);
+        assertTrue(second.contains("has restored a cluster before"), second);
     }
 
     /// The flags for the moment that `kvd init restore` prints, with the members and the token.

@@ -74,10 +74,10 @@ class TimelineDrillIT {
         Path good = snapshot("good");
         cluster.member(2).restore(good);
         cluster.member(3).restore(good);
-        events = new ExpectedEvents(cluster.start());
-        events.beginFault("different data");
-        events.allow(ELECTED + ".*", "m1 (was stopped|started).*", "The cluster version.*");
-        kvsh("compaction", "--physical", cluster.member(2).rpc().put("other", ""));
+        events = new ExpectedEvents(cluster);
+        events.beginFault("different data"); // the members compare their keys when they start
+        events.allow(ELECTED + ".*", "m1 was stopped.*", "m. started.*", "The cluster version.*");
+        cluster.start();
         events.await("A majority contradicted the data of m1.");
         wrong.stop();
         wrong.start();
