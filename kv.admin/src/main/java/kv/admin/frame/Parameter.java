@@ -16,7 +16,7 @@ public record Parameter(String name, Type type, boolean required, String summary
         STRING,
         /// Text that must not be logged, such as a password.
         SECRET,
-        /// A whole number.
+        /// A whole number, or the text of a field with one; see [TypedNumbers#findWhole].
         INTEGER,
         /// `true` or `false`.
         BOOLEAN,

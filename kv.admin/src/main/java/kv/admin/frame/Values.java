@@ -71,8 +71,8 @@ public final class Values {
         Type type = declared.stream().filter(parameter -> parameter.name().equals(name))
                 .map(Parameter::type).findFirst().orElse(Type.STRING);
         return switch (type) {
-            case INTEGER -> text.matches("-?[0-9]{1,18}")
-                    ? new JsonPrimitive(Long.parseLong(text)) : new JsonPrimitive(text);
+            case INTEGER -> TypedNumbers.findWhole(text).isPresent()
+                    ? new JsonPrimitive(TypedNumbers.whole(text)) : new JsonPrimitive(text);
             case BOOLEAN -> text.matches("true|false")
                     ? new JsonPrimitive(Boolean.parseBoolean(text)) : new JsonPrimitive(text);
             default -> new JsonPrimitive(text);
@@ -114,8 +114,8 @@ public final class Values {
             case ARRAY -> value.isJsonArray();
             case OBJECT -> value.isJsonObject();
             case BOOLEAN -> value instanceof JsonPrimitive one && one.isBoolean();
-            case INTEGER -> value instanceof JsonPrimitive one && one.isNumber()
-                    && one.getAsString().matches("-?[0-9]{1,18}");
+            case INTEGER -> value instanceof JsonPrimitive one
+                    && TypedNumbers.findWhole(one.getAsString()).isPresent();
             case STRING, SECRET, KEY, VALUE -> value instanceof JsonPrimitive one && one.isString();
         };
     }
@@ -127,7 +127,7 @@ public final class Values {
 
     /// Returns a number; `otherwise` if it is missing.
     public long number(String name, long otherwise) {
-        return find(name).map(JsonElement::getAsLong).orElse(otherwise);
+        return find(name).map(JsonElement::getAsString).map(TypedNumbers::whole).orElse(otherwise);
     }
 
     /// Returns whether a parameter is `true`.

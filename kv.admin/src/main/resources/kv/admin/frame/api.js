@@ -1,7 +1,8 @@
 // Makes the calls of a page under /api/v1. All errors are sentences; show them with explain().
 
 import { confirmed } from "./dialog.js";
-import { Fault, isTemporary, request, requestBytes, stream, urlOf } from "./http.js";
+import { report } from "./dom.js";
+import { CLOSED, Fault, isTemporary, request, requestBytes, stream, urlOf } from "./http.js";
 import { ensureLogin, logIn } from "./login.js";
 
 /** @typedef {Record<string, string | number | boolean>} Parameters */
@@ -27,13 +28,35 @@ export function downloadByPost(path, parameters) {
 }
 
 /**
+ * Makes a call that changes nothing, but takes its parameters in a body.
+ * @param {string} path
+ * @param {object} parameters
+ * @returns {Promise<any>}
+ */
+export function query(path, parameters) {
+  return withLogin(() => request(urlOf(path), parameters));
+}
+
+/**
  * Changes something.
  * @param {string} path
  * @param {object} parameters
  * @returns {Promise<any>}
  */
 export function change(path, parameters) {
-  return withLogin(() => request(urlOf(path), parameters));
+  return withLogin(() => sendChange(path, parameters));
+}
+
+/** Also removes the report of the last change. @param {string} path @param {object} parameters @param {Record<string, string>} [headers] */
+async function sendChange(path, parameters, headers) {
+  report("");
+  try {
+    return await request(urlOf(path), parameters, headers);
+  } catch (error) {
+    if (!(error instanceof Fault) || error.status !== 0) throw error;
+    throw new Fault("This server is not reachable, or its response was lost. It is unknown whether the change was made."
+      + " Check that before you repeat it.", 0);
+  }
 }
 
 /**
@@ -43,9 +66,10 @@ export function change(path, parameters) {
  * @returns {Promise<any>} undefined if the user cancels
  */
 export async function changeIfConfirmed(path, parameters) {
-  const question = await change("confirmations", { call: path, request: parameters });
+  report("");
+  const question = await query("confirmations", { call: path, request: parameters });
   return await confirmed(question)
-    ? request(urlOf(path), parameters, { Confirmation: question.token }) : undefined;
+    ? sendChange(path, parameters, { Confirmation: question.token }) : undefined;
 }
 
 /**
@@ -91,7 +115,7 @@ export function follow(path, parameters, { event, lost, refused, open = false })
     return new Promise(done => setTimeout(done, PAUSE_MS));
   };
   const start = async () => {
-    connection.abort();
+    connection.abort(CLOSED);
     connection = new AbortController();
     const { signal } = connection;
     try {
@@ -102,7 +126,7 @@ export function follow(path, parameters, { event, lost, refused, open = false })
     }
   };
   const close = () => {
-    connection.abort();
+    connection.abort(CLOSED);
     document.removeEventListener("visibilitychange", start);
   };
   document.addEventListener("visibilitychange", start);

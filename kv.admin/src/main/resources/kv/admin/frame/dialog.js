@@ -9,31 +9,45 @@ import { element } from "./dom.js";
  * Asks something in a dialog.
  * @param {string} title
  * @param {Content[]} content may contain inputs
- * @param {{accept: string, danger?: boolean, ready?: () => boolean}} options the label of the button
- *   that accepts, whether it destroys something, and whether the inputs are complete
+ * @param {{accept: string, danger?: boolean, ready?: () => boolean, action?: () => unknown}} options the
+ *   label of the button that accepts, whether it destroys something, and whether the inputs are complete.
+ *   `action` runs before the dialog closes; if it fails, the dialog shows the error and keeps its inputs
  * @returns {Promise<boolean>} false if the user cancels
  */
-export function askUser(title, content, { accept, danger = false, ready = () => true }) {
+export function askUser(title, content, { accept, danger = false, ready = () => true, action }) {
   const accepts = element("button", { class: danger ? "danger" : "main" }, accept);
   const cancels = element("button", { type: "button" }, "Cancel");
-  const form = element("form", { method: "dialog" }, element("h2", { id: "dialog-title" }, markBlanks(title)),
-    ...content, element("p", { class: "buttons" }, accepts, cancels));
-  const dialog = element("dialog", { "aria-labelledby": "dialog-title" }, form);
-  const check = () => { accepts.disabled = !ready(); };
+  const buttons = element("p", { class: "buttons" }, accepts, cancels);
+  const fault = element("p", { class: "fault", role: "alert" });
+  const form = element("form", { method: "dialog" }, element("h2", {}, markBlanks(title)), ...content, buttons);
+  const dialog = element("dialog", { "aria-label": title }, form);
+  /** The action while it runs. It gives its error, if there is one. @type {Promise<Error | undefined> | undefined} */
+  let running;
+  const check = () => { accepts.disabled = running !== undefined || !ready(); };
   form.addEventListener("input", check);
   check();
   document.body.append(dialog);
-  return new Promise(done => {
+  return new Promise((done, failed) => {
     let accepted = false;
-    form.addEventListener("submit", event => {
+    form.addEventListener("submit", async event => {
       event.preventDefault();
-      accepted = true;
-      dialog.close();
+      running = action && Promise.resolve().then(action).then(() => undefined, error => error);
+      fault.remove();
+      check();
+      const error = running && await running;
+      running = undefined;
+      accepted = !error;
+      if (!error) return dialog.close();
+      fault.textContent = error.message;
+      buttons.before(fault);
+      return check();
     });
     cancels.addEventListener("click", () => dialog.close());
     dialog.addEventListener("close", () => {
       dialog.remove();
-      done(accepted);
+      // Closing the dialog does not stop its action, so the caller gets the outcome.
+      if (running) running.then(error => error ? failed(error) : done(true));
+      else done(accepted);
     });
     dialog.showModal();
     if (danger && !form.querySelector("input")) cancels.focus();

@@ -1,6 +1,13 @@
 // Sends requests to the console's own server. Pages use api.js, which also logs users in.
 
-const PATIENCE_MS = 15000;
+/** While a request waits, the server is asked this often whether it still runs. */
+const PROBE_EVERY_MS = 5000;
+const PROBE_LIMIT_MS = 10_000;
+/** Longer than the server waits for the cluster in any read. A change, such as a defragmentation, has no limit. */
+const READ_LIMIT_MS = 330_000;
+
+/** The reason with which a page aborts its events. */
+export const CLOSED = "closed";
 
 /** An error whose message is a sentence for the user. */
 export class Fault extends Error {
@@ -36,9 +43,28 @@ export function urlOf(path, parameters = {}) {
  * @throws {Fault}
  */
 export async function request(url, body, headers = {}) {
-  // The server limits the time of a change: a defragmentation may take minutes.
-  const options = body === undefined ? { signal: AbortSignal.timeout(PATIENCE_MS) } : post(body, headers);
-  return (await send(url, options)).json();
+  const options = body === undefined ? {} : post(body, headers);
+  const limits = body === undefined ? [AbortSignal.timeout(READ_LIMIT_MS)] : [];
+  return whileServerRuns(async signal =>
+    (await send(url, { ...options, signal: AbortSignal.any([signal, ...limits]) })).json().catch(onLost));
+}
+
+/**
+ * Waits for a response as long as the server responds to other requests, because slow is not lost.
+ * @template T
+ * @param {(signal: AbortSignal) => Promise<T>} exchange
+ */
+async function whileServerRuns(exchange) {
+  const lost = new AbortController();
+  const probes = setInterval(() => fetch("icon.svg", { cache: "no-store", signal: AbortSignal.timeout(PROBE_LIMIT_MS) })
+    .catch(() => lost.abort()), PROBE_EVERY_MS);
+  return exchange(lost.signal).finally(() => clearInterval(probes));
+}
+
+/** @returns {never} */
+function onLost() {
+  window.dispatchEvent(new Event("disconnected"));
+  throw new Fault("This server is not reachable. Is it running?", 0);
 }
 
 /** @param {object} body @param {Record<string, string>} [headers] */
@@ -46,7 +72,7 @@ const post = (body, headers) => ({ method: "POST", body: JSON.stringify(body), h
 
 /** Reads a file. @param {string} url @param {object} [body] @throws {Fault} */
 export async function requestBytes(url, body) {
-  return new Uint8Array(await (await send(url, body ? post(body) : {})).arrayBuffer());
+  return new Uint8Array(await (await send(url, body ? post(body) : {})).arrayBuffer().catch(onLost));
 }
 
 /**
@@ -75,18 +101,24 @@ export async function stream(url, signal, receive) {
 /** @param {string} url @param {RequestInit} options */
 async function send(url, options) {
   const response = await fetch(url, { cache: "no-store", ...options }).catch(() => {
-    throw new Fault("This server is not reachable. Is it running?", 0);
+    // A page that ends its events has not lost the connection.
+    if (options.signal?.reason === CLOSED) throw new Fault("The page has closed the connection.", 0);
+    return onLost();
   });
   if (response.status === 414) throw new Fault("This key is too long for the console. Use kvsh.", 414);
-  if (!response.ok) throw new Fault(sentence(await response.text()), response.status);
-  return response;
+  if (response.ok) return response;
+  const text = await response.text().catch(onLost);
+  const own = errorIn(text);
+  // Only a proxy that has got no response sends these without JSON.
+  if (own === undefined && [502, 504].includes(response.status)) onLost();
+  throw new Fault(own ?? text.trim(), response.status);
 }
 
-/** The error in a response. @param {string} text */
-function sentence(text) {
+/** The console's error in a response. @param {string} text @returns {string | undefined} */
+function errorIn(text) {
   try {
     return JSON.parse(text).error;
   } catch {
-    return text.trim();
+    return undefined;
   }
 }
