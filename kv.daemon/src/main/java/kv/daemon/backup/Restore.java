@@ -29,6 +29,7 @@ import kv.member.restore.PendingBump;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
 import kv.store.bolt.EngineLoader;
+import kv.store.bolt.RowSurvey;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.file.AmbiguousPath;
 import kv.store.file.DataDirectory;
@@ -227,12 +228,14 @@ public final class Restore {
         EtcdGuard.refuseAsDatabase(files, plan.snapshot());
         refuseWrongHash();
         try (BoltFile file = BoltFile.open(files, plan.snapshot())) {
-            file.check();
+            var survey = new RowSurvey();
+            file.check(survey);
             List<String> warnings = new ArrayList<>(Contents.check(new BoltRows(file)));
-            invalidRows.check(plan.snapshot(), new BoltRows(file));
+            if (survey.hasInvalidRow()) {
+                invalidRows.check(plan.snapshot(), new BoltRows(file));
+            }
             if (plan.revisionBump() == PENDING_BUMP) {
-                RestoreNotices.clockWarning(RestoredRows.newestRevision(file))
-                        .ifPresent(warnings::add);
+                RestoreNotices.clockWarning(survey.newestRevision()).ifPresent(warnings::add);
             }
             return warnings;
         }

@@ -14,6 +14,7 @@ import kv.daemon.backup.restore.InvalidRowPolicy;
 import kv.daemon.program.CommandFirst;
 import kv.store.bolt.BoltFile;
 import kv.store.bolt.BoltRows;
+import kv.store.bolt.RowSurvey;
 import kv.store.bolt.SnapshotStatus;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.file.BrokenStore;
@@ -106,10 +107,13 @@ public final class SnapshotProgram implements Runnable {
                     file(arguments, "snapshot status requires exactly one argument"));
             EtcdGuard.refuseAsDatabase(DiskFiles.INSTANCE, path);
             try (BoltFile file = BoltFile.open(DiskFiles.INSTANCE, path)) {
-                file.check();
+                var survey = new RowSurvey();
+                SnapshotStatus status = SnapshotStatus.of(file, survey);
                 requireRightHash(path);
-                InvalidRowPolicy.REFUSE.check(path, new BoltRows(file));
-                out.println(StatusText.of(SnapshotStatus.of(file), form));
+                if (survey.hasInvalidRow()) {
+                    InvalidRowPolicy.REFUSE.check(path, new BoltRows(file));
+                }
+                out.println(StatusText.of(status, form));
                 return 0;
             } catch (NoSuchFileException missing) {
                 throw SnapshotFailure.because("stat " + path + ": no such file or directory");

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import kv.api.spi.storage.StorageReads.RowVisitor;
 
 /// A bucket with its rows in key order and its nested buckets. Like [BoltFile], for one thread at a
@@ -18,6 +19,9 @@ public final class BoltBucket {
     private final BoltFile file;
     private final long root;
     private final Page inline;
+
+    private record Nested(byte[] name, BoltBucket bucket) {
+    }
 
     private BoltBucket(BoltFile file, long root, Page inline) {
         this.file = file;
@@ -108,21 +112,36 @@ public final class BoltBucket {
     }
 
     /// Checks all rows and nested buckets, and records their pages in `seen`.
-    ///
+    void checkAsRoot(BitSet seen, BoltFile.Buckets buckets) {
+        for (Nested nested : checkRows(seen, 0, null)) {
+            nested.bucket().check(seen, 1, buckets.begin(nested.name()));
+        }
+    }
+
+    private void check(BitSet seen, int depth, BiConsumer<byte[], byte[]> rows) {
+        for (Nested nested : checkRows(seen, depth, rows)) {
+            nested.bucket().check(seen, depth + 1, null);
+        }
+    }
+
     /// @param depth nesting depth of this bucket
-    void check(BitSet seen, int depth) {
-        List<BoltBucket> within = new ArrayList<>();
+    /// @param rows receives the keys and values; null if they are not needed
+    private List<Nested> checkRows(BitSet seen, int depth, BiConsumer<byte[], byte[]> rows) {
+        List<Nested> within = new ArrayList<>();
         walk(seen, FIRST, (leaf, i, key) -> {
-            if (!leaf.bucket(i)) {
+            if (leaf.bucket(i)) {
+                if (inline != null || depth > MAX_DEPTH) {
+                    throw leaf.damage(i, key, "a bucket where none is allowed");
+                }
+                within.add(new Nested(key, of(file, leaf, i, key)));
+            } else if (rows == null) {
                 leaf.checkValue(i);
-            } else if (inline != null || depth > MAX_DEPTH) {
-                throw leaf.damage(i, key, "a bucket where none is allowed");
             } else {
-                within.add(of(file, leaf, i, key));
+                rows.accept(key, leaf.value(i));
             }
             return true;
         });
-        within.forEach(bucket -> bucket.check(seen, depth + 1));
+        return within;
     }
 
     private void walk(BitSet seen, byte[] from, TreeWalk.Visitor visitor) {

@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import kv.store.file.FileAccess;
 import kv.store.file.FileAccess.OpenMode;
@@ -22,6 +23,14 @@ public final class BoltFile implements AutoCloseable {
     private final long sizeBytes;
     private final Meta meta;
     private LongConsumer pagesRead = bytes -> { };
+
+    /// Receives the buckets of the root bucket in ascending order, without those nested in them.
+    @FunctionalInterface
+    public interface Buckets {
+
+        /// Returns the receiver of the bucket's keys and values; null if they are not needed.
+        BiConsumer<byte[], byte[]> begin(byte[] name);
+    }
 
     private BoltFile(StoreFile file, long sizeBytes, Meta meta) {
         this.file = file;
@@ -111,14 +120,19 @@ public final class BoltFile implements AutoCloseable {
     ///
     /// @throws BoltDamage for the first problem found
     public void check() {
+        check(name -> null);
+    }
+
+    /// Like [#check()], and passes on the rows, so that the file is read only once.
+    public void check(Buckets buckets) {
         BitSet seen = new BitSet();
         seen.set(0, PageLayout.META_PAGES);
         if (meta.freelist() == Meta.NO_FREELIST) {
-            root().check(seen, 0);
+            root().checkAsRoot(seen, buckets);
             return;
         }
         BitSet free = freePages(seen);
-        root().check(seen, 0);
+        root().checkAsRoot(seen, buckets);
         if (free.intersects(seen)) {
             free.and(seen);
             throw damage(free.nextSetBit(0), "page that is both in use and listed as free");

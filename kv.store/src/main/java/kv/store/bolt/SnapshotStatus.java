@@ -1,9 +1,9 @@
 package kv.store.bolt;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 import kv.api.spi.storage.Table;
 import kv.store.schema.ClusterRows;
@@ -21,53 +21,54 @@ import kv.store.schema.RevisionKey;
 public record SnapshotStatus(
         int hash, long revision, long totalKeys, long totalBytes, String version) {
 
-    /// Checks the whole file and computes its status. Holds all keys in memory.
+    /// Checks the whole file and computes its status, in one pass. Holds all keys in memory.
     ///
+    /// @param survey a new one. If it finds an invalid row, the status is incomplete
     /// @throws BoltDamage if the file is damaged
-    public static SnapshotStatus of(BoltFile file) {
-        file.check();
-        CRC32C crc = new CRC32C();
-        Keys keys = new Keys();
-        String[] version = {""};
-        BoltBucket root = file.root();
-        for (byte[] name : root.names()) {
+    public static SnapshotStatus of(BoltFile file, RowSurvey survey) {
+        Totals totals = new Totals(survey);
+        file.check(totals);
+        return new SnapshotStatus((int) totals.crc.getValue(), survey.newestRevision(),
+                totals.liveKeys.size(), file.databaseBytes(), totals.version);
+    }
+
+    private static final class Totals implements BoltFile.Buckets {
+
+        private final RowSurvey survey;
+        private final CRC32C crc = new CRC32C();
+        /// One character for each byte, which takes less memory than a buffer around the bytes.
+        private final Set<String> liveKeys = new HashSet<>();
+        private String version = "";
+
+        Totals(RowSurvey survey) {
+            this.survey = survey;
+        }
+
+        @Override
+        public BiConsumer<byte[], byte[]> begin(byte[] name) {
             crc.update(name);
-            String bucket = new String(name, StandardCharsets.UTF_8);
-            root.bucket(name).orElseThrow().forEach((key, value) -> {
-                crc.update(key);
-                crc.update(value);
-                if (bucket.equals(Table.KEY.bucket())) {
-                    keys.row(key, value);
-                } else if (bucket.equals(Table.META.bucket()) && storageVersion(key)) {
-                    version[0] = ClusterRows.version(value);
+            Table table = Table.ofBucket(text(name)).orElse(null);
+            return survey.begin(name).andThen((key, value) -> {
+                if (!survey.hasInvalidRow()) {
+                    add(table, key, value);
                 }
-                return true;
             });
         }
-        return new SnapshotStatus((int) crc.getValue(), keys.revision, keys.live.size(),
-                file.databaseBytes(), version[0]);
-    }
 
-    private static boolean storageVersion(byte[] key) {
-        return new String(key, StandardCharsets.UTF_8).equals(MetaRows.STORAGE_VERSION);
-    }
-
-    private static final class Keys {
-
-        private final Set<ByteBuffer> live = new HashSet<>();
-        private long revision;
-
-        void row(byte[] key, byte[] value) {
-            if (!RevisionKey.valid(key)) {
-                throw new IllegalArgumentException("a key that is not a revision");
+        private void add(Table table, byte[] key, byte[] value) {
+            crc.update(key);
+            crc.update(value);
+            if (table == Table.KEY && RevisionKey.tombstone(key)) {
+                liveKeys.remove(text(KeyValueCodec.key(value)));
+            } else if (table == Table.KEY) {
+                liveKeys.add(text(KeyValueCodec.key(value)));
+            } else if (table == Table.META && text(key).equals(MetaRows.STORAGE_VERSION)) {
+                version = ClusterRows.version(value);
             }
-            revision = RevisionKey.main(key);
-            ByteBuffer name = ByteBuffer.wrap(KeyValueCodec.key(value));
-            if (RevisionKey.tombstone(key)) {
-                live.remove(name);
-            } else {
-                live.add(name);
-            }
+        }
+
+        private static String text(byte[] bytes) {
+            return new String(bytes, StandardCharsets.ISO_8859_1);
         }
     }
 }

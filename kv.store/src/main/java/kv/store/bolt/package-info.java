@@ -6,9 +6,9 @@
 /// and a `PageTarget` first counts and then encodes them.
 ///
 /// Reading: [BoltFile] opens and checks a file, [BoltBucket] reads rows in key order,
-/// [EngineLoader] copies them into a new engine, [SnapshotStatus] computes statistics, and
-/// [SnapshotTrailer] verifies the SHA-256. `PageLayout` and `Meta` define the format. Any damage is
-/// reported as [BoltDamage] with its position.
+/// [EngineLoader] copies them into a new engine, [RowSurvey] and [SnapshotStatus] look at them
+/// during the check, and [SnapshotTrailer] verifies the SHA-256. `PageLayout` and `Meta` define the
+/// format. Any damage is reported as [BoltDamage] with its position.
 ///
 /// [BoltStreamReader] reads the file of a [BoltStream] without random access, for the backup.
 ///

@@ -57,7 +57,7 @@ class BoltFileTest {
 
     private static SnapshotStatus status(Path file) throws IOException {
         try (BoltFile opened = BoltFile.open(DiskFiles.INSTANCE, file)) {
-            return SnapshotStatus.of(opened);
+            return SnapshotStatus.of(opened, new RowSurvey());
         }
     }
 

@@ -47,6 +47,7 @@ import kv.raft.model.Message.InstallSnapshot;
 import kv.raft.model.SnapshotMeta;
 import kv.simulation.backup.MapTarget;
 import kv.store.bolt.BoltFile;
+import kv.store.bolt.RowSurvey;
 import kv.store.bolt.SnapshotStatus;
 import kv.store.bolt.SnapshotTrailer;
 import kv.store.file.DiskFiles;
@@ -211,7 +212,7 @@ class SnapshotStreamTest {
         Path saved = Files.write(temp.resolve("saved.db"), file);
         assertEquals(Optional.empty(), SnapshotTrailer.problem(DiskFiles.INSTANCE, saved));
         try (BoltFile opened = BoltFile.open(DiskFiles.INSTANCE, saved)) {
-            SnapshotStatus status = SnapshotStatus.of(opened);
+            SnapshotStatus status = SnapshotStatus.of(opened, new RowSurvey());
             assertEquals(21, status.revision());
             assertEquals(20, status.totalKeys());
         }
