@@ -1,6 +1,7 @@
 package kv.store.index;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Iterates over keys in ascending order, including keys that do not exist at the reader's
 /// revision. One thread.
@@ -59,8 +60,17 @@ public final class IndexCursor {
     /// Reads all versions of the current key, the newest first. They lack the key, and may include
     /// compacted and unpublished ones.
     public void forEachVersion(Consumer<Hit> action) {
-        Versions.forEach(path.leaf.bytes, path.leaf.newest(order[place]), action);
-        path.leaf.old(order[place]).forEach(action);
+        forEachVersionWhile(version -> {
+            action.accept(version);
+            return true;
+        });
+    }
+
+    /// Like [#forEachVersion], until `action` returns false.
+    public void forEachVersionWhile(Predicate<Hit> action) {
+        if (Versions.forEachWhile(path.leaf.bytes, path.leaf.newest(order[place]), action)) {
+            path.leaf.old(order[place]).forEachWhile(action);
+        }
     }
 
     private void enter() {

@@ -4,7 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import kv.store.file.CheckedFile;
 
 /// The older versions of a key that were moved out of its [Leaf], because there were too many. They
@@ -71,10 +71,11 @@ final class OldVersions {
                 chunk.bytes, Versions.newestAt(chunk.bytes, chunk.newestOffset, revision), key);
     }
 
-    /// Reads all versions without their key, the newest first.
-    void forEach(Consumer<Hit> action) {
-        for (int i = chunks.length - 1; i >= 0; i--) {
-            Versions.forEach(chunks[i].bytes, chunks[i].newestOffset, action);
+    /// Reads the versions without their key, the newest first, until `action` returns false.
+    void forEachWhile(Predicate<Hit> action) {
+        int i = chunks.length - 1;
+        while (i >= 0 && Versions.forEachWhile(chunks[i].bytes, chunks[i].newestOffset, action)) {
+            i--;
         }
     }
 

@@ -1,6 +1,6 @@
 package kv.store.index;
 
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import kv.store.schema.BigEndian;
 import kv.store.schema.Varints;
 
@@ -122,10 +122,14 @@ final class Versions {
     }
 
     /// Reads a version and all older ones, without their key.
-    static void forEach(byte[] from, int newest, Consumer<Hit> action) {
-        for (int at = newest; at != NONE; at = previous(from, at)) {
-            action.accept(read(from, at, null));
+    ///
+    /// @return false if `action` has ended the visit by returning false
+    static boolean forEachWhile(byte[] from, int newest, Predicate<Hit> action) {
+        int at = newest;
+        while (at != NONE && action.test(read(from, at, null))) {
+            at = previous(from, at);
         }
+        return at == NONE;
     }
 
     /// The offset after a version's record.

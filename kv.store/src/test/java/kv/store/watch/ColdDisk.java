@@ -11,6 +11,7 @@ final class ColdDisk {
     int readRowCount;
     int batchCount;
     int scanCount;
+    int lookupCount;
     /// Runs at the start of each read of a batch.
     Runnable onRead = () -> { };
 
@@ -23,6 +24,7 @@ final class ColdDisk {
                         readRowCount += ((List<?>) arguments[1]).size();
                     }
                     scanCount += method.getName().equals("scan") ? 1 : 0;
+                    lookupCount += method.getName().equals("get") ? 1 : 0;
                     try {
                         return method.getName().equals("getIfCached")
                                 ? null : method.invoke(engine, arguments);

@@ -66,7 +66,7 @@ class ResumingWatchersTest {
     @ValueSource(ints = {1, 2, 3, 4, 5})
     void theIndexGivesTheSameEventsAsAScan(int seed) {
         var random = new Random(seed);
-        int seekCount = 0;
+        int lookupCount = 0;
         for (int round = 0; round < 30; round++) {
             world.put("q0", "v");
             world.delete("q0", random.nextBoolean() ? "" : "r");
@@ -77,14 +77,73 @@ class ResumingWatchersTest {
             }
             world.settle();
             world.put("busy", "v"); // publishes a state without pending rows of earlier revisions
-            disk.scanCount = 0;
+            disk.lookupCount = 0;
             List<String> all = resume("", "\0", start);
-            assertEquals(1, disk.scanCount);
+            assertEquals(0, disk.lookupCount);
             assertEquals(containing("q", all), resume("q", "r", start));
             assertEquals(containing("q0", all), resume("q0", "", start));
-            seekCount += disk.scanCount - 3;
+            lookupCount += disk.lookupCount;
         }
-        assertTrue(seekCount > 100, "single revisions that were read: " + seekCount);
+        assertTrue(lookupCount > 100, "rows that were looked up: " + lookupCount);
+    }
+
+    /// Applies 100 puts of other keys as one revision, so that a scan turns to the index.
+    private void writeOtherKeys() {
+        world.apply(txn -> IntStream.range(0, 100)
+                .forEach(i -> txn.put(WatchedStore.put("other" + i, "v", 0))));
+    }
+
+    private List<String> resumeFromStorage(String key, String end, long start) {
+        world.settle();
+        world.put("busy", "v");
+        disk.scanCount = 0;
+        disk.lookupCount = 0;
+        return resume(key, end, start);
+    }
+
+    /// More revisions than fit into one batch, and more versions than fit into a leaf.
+    @Test
+    void onlyTheWatchedRowsOfLargeRevisionsAreLookedUp() {
+        long start = world.revision() + 1;
+        writeOtherKeys();
+        int revisions = 2500;
+        IntStream.range(0, revisions).forEach(i -> world.apply(txn -> {
+            IntStream.range(0, 9).forEach(n -> txn.put(WatchedStore.put("other" + n, "v", 0)));
+            txn.put(WatchedStore.put("q", "v", 0));
+        }));
+        List<String> events = resumeFromStorage("q", "", start);
+        assertTrue(disk.lookupCount > 900 && disk.lookupCount <= revisions,
+                "rows that were looked up: " + disk.lookupCount);
+        assertEquals(revisions, events.size());
+        assertEquals(containing("q", resume("", "\0", start)), events);
+    }
+
+    @Test
+    void aKeyInTheRangeOfAnotherWatcherIsLookedUpOnce() {
+        long start = world.revision() + 1;
+        writeOtherKeys();
+        world.put("q", "v");
+        world.settle();
+        world.put("busy", "v");
+        var client = new TestClient();
+        WatchStream stream = world.hub().open(client);
+        stream.create(1, TestClient.options("q", "", start));
+        stream.create(2, TestClient.options("p", "r", start));
+        disk.lookupCount = 0;
+        world.run();
+        assertEquals(List.of("q@" + (start + 1)), client.events(1));
+        assertEquals(client.events(1), client.events(2));
+        assertEquals(1, disk.lookupCount);
+    }
+
+    @Test
+    void theScanContinuesIfTheIndexHasTooManyChanges() {
+        long start = world.revision() + 1;
+        writeOtherKeys();
+        IntStream.range(0, 330).forEach(i -> world.apply(txn -> IntStream.range(0, 100)
+                .forEach(n -> txn.put(WatchedStore.put("q" + n, "v", 0)))));
+        assertEquals(33_000, resumeFromStorage("q", "r", start).size());
+        assertTrue(disk.scanCount > 1, "scans: " + disk.scanCount);
     }
 
     private static List<String> containing(String key, List<String> events) {

@@ -1,7 +1,5 @@
 package kv.store.watch.event;
 
-import kv.api.spi.storage.Slice;
-
 /// Selects the events that a scan of the history must return for a group of watchers. Immutable.
 ///
 /// @param keys the keys of all watchers in the group
@@ -9,8 +7,4 @@ import kv.api.spi.storage.Slice;
 /// @param puts whether any watcher receives puts
 /// @param deletions whether any watcher receives deletions
 public record EventFilter(KeySet keys, KeySet keysWithPrev, boolean puts, boolean deletions) {
-
-    boolean contains(Slice key, boolean deleted) {
-        return (deleted ? deletions : puts) && keys.contains(key);
-    }
 }

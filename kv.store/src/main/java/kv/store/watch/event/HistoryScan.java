@@ -1,9 +1,12 @@
 package kv.store.watch.event;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import kv.api.spi.storage.Slice;
 import kv.api.spi.storage.Table;
+import kv.store.index.Hit;
+import kv.store.range.InconsistentStore;
 import kv.store.range.KeyReads;
 import kv.store.range.Pins;
 import kv.store.range.RangeResult;
@@ -12,8 +15,8 @@ import kv.store.schema.BigEndian;
 import kv.store.schema.RevisionKey;
 
 /// Reads from storage the events that a group of watchers has missed, in one pass over the rows of
-/// consecutive revisions, or of the [few][ChangedRevisions] that have changed their keys. Runs on
-/// kvd-watch; one thread.
+/// consecutive revisions. If most rows belong to other keys, it looks up the remaining ones that
+/// [the index names][IndexedChanges]. Runs on kvd-watch; one thread.
 ///
 /// 1. Collect the events, until [EventCollector] is full or enough rows have been read.
 /// 2. Load the previous key-value pairs, one revision after the other, until events and pairs
@@ -33,6 +36,8 @@ public final class HistoryScan {
     private final long maxRevisionBytes;
     private final EventCollector gathering;
     private int rows;
+    /// How many of the rows belong to the watched keys.
+    private int wantedRows;
     private long readBytes;
     private long lastSeen;
     private long tooLarge;
@@ -105,10 +110,7 @@ public final class HistoryScan {
             pending = Math.min(pending, batch.firstMain());
         }
         if (from < pending) {
-            long storedEnd = pending;
-            ChangedRevisions.ifFew(reads, filter.keys(), from, storedEnd).ifPresentOrElse(
-                    few -> few.forEach(revision -> scanStored(revision, revision + 1)),
-                    () -> scanStored(from, storedEnd));
+            readStored(pending);
         }
         if (!stopped) {
             gathering.expect(EventBatch.pendingBytes(reads, from, filter.keys()::contains));
@@ -118,12 +120,46 @@ public final class HistoryScan {
         }
     }
 
-    private void scanStored(long first, long end) {
-        if (!stopped) {
-            reads.rows().engine().scan(Table.KEY, RevisionKey.of(first, 0), RevisionKey.of(end, 0),
-                    (key, value) -> take(RevisionKey.main(key), RevisionKey.tombstone(key),
-                            Slice.of(RangeResult.normalize(value))));
+    private void readStored(long end) {
+        var indexed = new IndexedChanges(reads, filter.keys());
+        long rest = scanStored(from, end, () -> indexed.beatsScan(rows, wantedRows));
+        if (rest < end) {
+            indexed.list(rest, end)
+                    .ifPresentOrElse(this::lookUp, () -> scanStored(rest, end, () -> false));
         }
+    }
+
+    /// @param enough ends the scan between two revisions
+    /// @return the revision before which `enough` has ended it; otherwise `end`
+    private long scanStored(long first, long end, BooleanSupplier enough) {
+        long[] rest = {end};
+        reads.rows().engine().scan(Table.KEY, RevisionKey.of(first, 0), RevisionKey.of(end, 0),
+                (key, value) -> {
+                    if (RevisionKey.main(key) != lastSeen && enough.getAsBoolean()) {
+                        rest[0] = RevisionKey.main(key);
+                        return false;
+                    }
+                    return takeStored(key, value);
+                });
+        return rest[0];
+    }
+
+    private void lookUp(List<Hit> changes) {
+        for (Hit change : changes) {
+            byte[] key = RevisionKey.of(change.main(), change.sub(), change.tombstone());
+            byte[] value = reads.rows().engine().get(Table.KEY, key);
+            if (value == null) {
+                throw InconsistentStore.missingRow(change.main(), change.sub());
+            }
+            if (!takeStored(key, value)) {
+                return;
+            }
+        }
+    }
+
+    private boolean takeStored(byte[] key, byte[] value) {
+        return take(RevisionKey.main(key), RevisionKey.tombstone(key),
+                Slice.of(RangeResult.normalize(value)));
     }
 
     /// Handles one row.
@@ -139,7 +175,11 @@ public final class HistoryScan {
         rows++;
         readBytes += row.length();
         lastSeen = revision;
-        if (filter.contains(EventBatch.keyOf(row), deleted)) {
+        if (!filter.keys().contains(EventBatch.keyOf(row))) {
+            return true;
+        }
+        wantedRows++;
+        if (deleted ? filter.deletions() : filter.puts()) {
             gathering.at(revision).add(revision, deleted, row);
             if (gathering.revisionBytes() > maxRevisionBytes) {
                 tooLarge = revision;

@@ -48,10 +48,11 @@ public final class KeySet {
         }
     }
 
-    /// All keys as ranges, none of which is empty or marked as a single key.
+    /// All keys as ranges that do not overlap. None is empty or marked as a single key.
     List<Interval> intervals() {
         return Stream.concat(ranges.stream().filter(range -> !range.empty()),
                 singles.stream().map(ByteString::toByteArray)
+                        .filter(key -> !inRange(Slice.of(key)))
                         .map(key -> new Interval(key, Interval.after(key), false))).toList();
     }
 
