@@ -1,5 +1,6 @@
 package kv.store.engine;
 
+import java.util.Arrays;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
 import kv.store.index.IndexRoot;
@@ -38,14 +39,14 @@ final class CompactionHashScan {
             byte[] from = nextRowKey;
             nextRowKey = null;
             remainingRows = rows;
-            engine.scan(Table.KEY, from, RevisionKey.of(revision + 1, 0), this::hashRow);
+            engine.scanBriefly(Table.KEY, from, RevisionKey.of(revision + 1, 0), this::hashRow);
         }
         return nextRowKey == null;
     }
 
-    private boolean hashRow(byte[] key, byte[] value) {
-        hasher.row(key, value);
-        nextRowKey = --remainingRows > 0 ? null : Interval.after(key);
+    private boolean hashRow(byte[] key, int keySize, byte[] value, int valueSize) {
+        hasher.row(key, keySize, value, valueSize);
+        nextRowKey = --remainingRows > 0 ? null : Interval.after(Arrays.copyOf(key, keySize));
         return nextRowKey == null;
     }
 

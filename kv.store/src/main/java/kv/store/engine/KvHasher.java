@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 import kv.api.spi.storage.StorageReads;
 import kv.api.spi.storage.Table;
+import kv.store.schema.KeyValueCodec;
 import kv.store.schema.RevisionKey;
 
 /// etcd's hash of table `key` up to a revision: CRC-32C over the bucket's name, then key and value
@@ -30,19 +31,23 @@ final class KvHasher {
         crc.update(Table.KEY.bucket().getBytes(StandardCharsets.US_ASCII));
     }
 
-    void row(byte[] key, byte[] value) {
+    /// Adds a row of a [brief scan][StorageReads#scanBriefly].
+    void row(byte[] key, int keySize, byte[] value, int valueSize) {
         long main = RevisionKey.main(key);
+        boolean tombstone = keySize == RevisionKey.TOMBSTONE_SIZE;
         if (main > kept.revision()) {
             return;
         }
-        if (main <= compactRevision && !nothingKept && !kept.contains(key, value)) {
+        if (main <= compactRevision && !nothingKept && !kept.contains(
+                KeyValueCodec.readStored(value, 0, valueSize).key(), main, RevisionKey.sub(key),
+                tombstone)) {
             return;
         }
-        if (main == compactRevision && RevisionKey.tombstone(key)) {
+        if (main == compactRevision && tombstone) {
             return;
         }
-        crc.update(key);
-        crc.update(value);
+        crc.update(key, 0, keySize);
+        crc.update(value, 0, valueSize);
     }
 
     int value() {

@@ -7,7 +7,6 @@ import kv.api.spi.storage.Table;
 import kv.store.index.Hit;
 import kv.store.index.IndexCursor;
 import kv.store.index.IndexRoot;
-import kv.store.schema.KeyValueCodec;
 import kv.store.schema.RevisionKey;
 
 /// The rows still reachable at a revision: the newest one of each key. A compaction and a hash
@@ -45,13 +44,12 @@ record ReachableRows(Supplier<IndexRoot> index, long revision, boolean tombstone
         return !deleted.get();
     }
 
-    /// Whether the row is still reachable.
-    boolean contains(byte[] rowKey, byte[] rowValue) {
-        Hit hit = index.get().find(KeyValueCodec.key(rowValue), revision);
+    /// Whether the row of this version of a user's key is still reachable.
+    boolean contains(byte[] key, long main, long sub, boolean tombstone) {
+        Hit hit = index.get().find(key, revision);
         if (hit == null) {
-            return tombstones && RevisionKey.tombstone(rowKey)
-                    && RevisionKey.main(rowKey) == revision;
+            return tombstones && tombstone && main == revision;
         }
-        return hit.main() == RevisionKey.main(rowKey) && hit.sub() == RevisionKey.sub(rowKey);
+        return hit.main() == main && hit.sub() == sub;
     }
 }

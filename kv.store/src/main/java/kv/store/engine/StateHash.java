@@ -34,9 +34,9 @@ public final class StateHash {
         KvHasher hasher =
                 new KvHasher(rows, new ReachableRows(index, revision, false), compactRevision);
         if (revision >= 0) {
-            rows.scan(Table.KEY, RevisionKey.of(0, 0), RevisionKey.of(revision + 1, 0),
-                    (key, value) -> {
-                        hasher.row(key, value);
+            rows.scanBriefly(Table.KEY, RevisionKey.of(0, 0), RevisionKey.of(revision + 1, 0),
+                    (key, keySize, value, valueSize) -> {
+                        hasher.row(key, keySize, value, valueSize);
                         return true;
                     });
         }
@@ -50,11 +50,11 @@ public final class StateHash {
         for (Table table : Table.values()) {
             crc.update(table.bucket().getBytes(StandardCharsets.US_ASCII));
             Set<String> uncounted = UNCOUNTED.get(table);
-            rows.scan(table, new byte[0], null, (key, value) -> {
-                if (uncounted == null
-                        || !uncounted.contains(new String(key, StandardCharsets.US_ASCII))) {
-                    crc.update(key);
-                    crc.update(value);
+            rows.scanBriefly(table, new byte[0], null, (key, keySize, value, valueSize) -> {
+                if (uncounted == null || !uncounted.contains(
+                        new String(key, 0, keySize, StandardCharsets.US_ASCII))) {
+                    crc.update(key, 0, keySize);
+                    crc.update(value, 0, valueSize);
                 }
                 return true;
             });

@@ -49,9 +49,9 @@ final class Attachments {
             IndexCursor cursor = root.cursor(entry(lease, from), end(lease));
             long passed = 0;
             while (cursor.next()) {
-                Hit hit = cursor.at(revision);
-                if (hit != null) {
-                    byte[] key = Arrays.copyOfRange(hit.key(), Long.BYTES, hit.key().length);
+                if (cursor.existsAt(revision)) {
+                    byte[] entry = cursor.key();
+                    byte[] key = Arrays.copyOfRange(entry, Long.BYTES, entry.length);
                     action.accept(key);
                     if (++passed == limit) {
                         return key;

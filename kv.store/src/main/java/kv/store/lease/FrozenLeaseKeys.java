@@ -13,7 +13,7 @@ public final class FrozenLeaseKeys {
         this.state = state;
     }
 
-    /// Passes the keys to `action`, in byte order.
+    /// Passes the keys to `action`, in byte order. It may keep the arrays.
     public void forEach(Consumer<byte[]> action) {
         state.forEachKey(leaseId, new byte[0], Long.MAX_VALUE, action);
     }

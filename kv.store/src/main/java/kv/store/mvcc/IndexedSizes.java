@@ -1,7 +1,6 @@
 package kv.store.mvcc;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -37,6 +36,12 @@ final class IndexedSizes {
         static Row of(byte[] key, int sizeBytes) {
             return new Row(RevisionKey.main(key), (int) RevisionKey.sub(key),
                     RevisionKey.tombstone(key), sizeBytes);
+        }
+
+        /// A chain of comparators would take several times as long until it is optimized.
+        static int compare(Row one, Row other) {
+            return one.main != other.main
+                    ? Long.compare(one.main, other.main) : Integer.compare(one.sub, other.sub);
         }
     }
 
@@ -101,7 +106,7 @@ final class IndexedSizes {
                 listed.trimToSize();
                 memory.release(reservedBytes.getAndSet(0));
             }
-            listed.sort(Comparator.comparingLong(Row::main).thenComparingInt(Row::sub));
+            listed.sort(Row::compare);
             return fits;
         }
 

@@ -137,14 +137,28 @@ public final class StateSnapshot implements AutoCloseable {
 
             @Override
             public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-                rows.scan(table, from, to, (key, value) ->
-                        !pins.stopped() && !givenUp.getAsBoolean() && visitor.row(key, value));
-                pins.requireRunning();
-                if (givenUp.getAsBoolean()) {
-                    throw new KvException(ErrorCode.CANCELED);
-                }
+                rows.scan(table, from, to, (key, value) -> isWanted() && visitor.row(key, value));
+                requireWanted();
+            }
+
+            @Override
+            public void scanBriefly(Table table, byte[] from, byte[] to, BriefVisitor visitor) {
+                rows.scanBriefly(table, from, to, (key, keySize, value, valueSize) ->
+                        isWanted() && visitor.row(key, keySize, value, valueSize));
+                requireWanted();
             }
         };
+    }
+
+    private boolean isWanted() {
+        return !pins.stopped() && !givenUp.getAsBoolean();
+    }
+
+    private void requireWanted() {
+        pins.requireRunning();
+        if (givenUp.getAsBoolean()) {
+            throw new KvException(ErrorCode.CANCELED);
+        }
     }
 
     /// Lets compaction remove history from the index. From now on [#hashKv(long)] must not be

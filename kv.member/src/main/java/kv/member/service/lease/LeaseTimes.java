@@ -1,6 +1,6 @@
 package kv.member.service.lease;
 
-import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -118,7 +118,7 @@ public record LeaseTimes(ServiceContext context, LeaseLoop leases, Executor betw
         LeaseTimeToLiveResponse.Builder response = time.toBuilder();
         keys.forEach(key -> {
             budget.take(key.length + KEY_BYTES);
-            response.addKeys(ByteString.copyFrom(key));
+            response.addKeys(UnsafeByteOperations.unsafeWrap(key));
         });
         return response.build();
     }
