@@ -11,7 +11,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import kv.api.service.EncodedMessage;
+import java.util.Arrays;
 
 /// Encodes and decodes messages for gRPC. Stateless.
 public final class Messages {
@@ -49,20 +49,19 @@ public final class Messages {
         try {
             // The stream from gRPC knows its length, so this reads into one array of exactly that
             // size.
-            int length = stream.available();
-            byte[] bytes = stream.readNBytes(length);
-            return bytes.length == length && stream.available() == 0
+            byte[] bytes = new byte[stream.available()];
+            int length = stream.readNBytes(bytes, 0, bytes.length);
+            return length == bytes.length && stream.available() == 0
                     ? bytes
-                    : join(bytes, stream.readAllBytes());
+                    : join(bytes, length, stream.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static byte[] join(byte[] head, byte[] tail) {
-        byte[] whole = new byte[head.length + tail.length];
-        System.arraycopy(head, 0, whole, 0, head.length);
-        System.arraycopy(tail, 0, whole, head.length, tail.length);
+    private static byte[] join(byte[] head, int headLength, byte[] tail) {
+        byte[] whole = Arrays.copyOf(head, headLength + tail.length);
+        System.arraycopy(tail, 0, whole, headLength, tail.length);
         return whole;
     }
 
