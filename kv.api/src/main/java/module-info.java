@@ -14,8 +14,8 @@
 ///   that. It starts the module's only thread: the loop for calls that bring none.
 /// - [kv.api.spi.memory] has the budgets in which the member and its plugins count memory.
 /// - [kv.api.meter] counts calls, [kv.api.shedding] orders their queues, [kv.api.text] formats
-///   durations and sizes, and [kv.api.events] names the events of a cluster. Only kvd's own modules
-///   can use these four, and `kv.api.method`.
+///   durations and sizes, [kv.api.json] writes JSON, and [kv.api.events] names the events of a
+///   cluster. Only kvd's own modules can use these five, and `kv.api.method`.
 ///
 /// Not here: implementations of the services, sockets, and gRPC stubs, which would split this
 /// module's packages and tie every module to one gRPC library.
@@ -49,6 +49,7 @@ module kv.api {
     exports kv.api.spi.storage;
     exports kv.api.spi.transport;
     exports kv.api.events to kv.client, kv.member, kv.server;
+    exports kv.api.json to kv.shell, kv.plugin.api.v2, kv.plugin.protocol.gateway;
     exports kv.api.meter to kv.plugin.protocol.gateway, kv.plugin.protocol.http2;
     exports kv.api.method to kv.member, kv.server, kv.plugin.protocol.gateway,
             kv.plugin.protocol.grpc, kv.plugin.protocol.http2;

@@ -24,12 +24,15 @@ import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.text.GoDuration;
+import kv.api.text.TextBuffer;
 
 /// Prints each field on a separate line, such as `"Key" : "foo"`.
 final class FieldsFormat implements Format {
 
     private final PrintStream out;
     private final boolean hex;
+    /// The lines of one field or pair, which are printed at once.
+    private final TextBuffer lines = new TextBuffer(0);
 
     FieldsFormat(PrintStream out, boolean hex) {
         this.out = out;
@@ -227,12 +230,16 @@ final class FieldsFormat implements Format {
     }
 
     private void keyValue(String prefix, KeyValue pair) {
-        field(prefix + "Key", GoText.quoted(pair.getKey()));
-        field(prefix + "CreateRevision", pair.getCreateRevision());
-        field(prefix + "ModRevision", pair.getModRevision());
-        field(prefix + "Version", pair.getVersion());
-        field(prefix + "Value", GoText.quoted(pair.getValue()));
-        field(prefix + "Lease", hex ? Rows.leaseId(pair.getLease()) : pair.getLease());
+        GoText.appendQuoted(name(prefix, "Key"), pair.getKey());
+        lines.append('\n');
+        name(prefix, "CreateRevision").append(pair.getCreateRevision()).append('\n');
+        name(prefix, "ModRevision").append(pair.getModRevision()).append('\n');
+        name(prefix, "Version").append(pair.getVersion()).append('\n');
+        GoText.appendQuoted(name(prefix, "Value"), pair.getValue());
+        lines.append('\n');
+        name(prefix, "Lease")
+                .append(hex ? Rows.leaseId(pair.getLease()) : Long.toString(pair.getLease()))
+                .append('\n').moveTo(out);
     }
 
     private String id(long id) {
@@ -244,6 +251,10 @@ final class FieldsFormat implements Format {
     }
 
     private void field(String name, Object value) {
-        out.println("\"" + name + "\" : " + value);
+        name("", name).append(String.valueOf(value)).append('\n').moveTo(out);
+    }
+
+    private TextBuffer name(String prefix, String name) {
+        return lines.append('"').append(prefix).append(name).append("\" : ");
     }
 }

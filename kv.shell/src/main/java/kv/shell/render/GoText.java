@@ -4,20 +4,23 @@ import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import kv.api.text.TextBuffer;
+import kv.api.text.TextBuffer.Escapes;
 import kv.shell.line.TypedBytes;
 
 /// Formats bytes and quoted strings exactly like etcdctl, because scripts parse them.
 public final class GoText {
 
     private static final int DELETE = 0x7f;
-    /// Types of characters that Go does not print. The space is an exception.
-    private static final Set<Integer> INVISIBLE = Stream.of(Character.CONTROL, Character.FORMAT,
-            Character.SURROGATE, Character.PRIVATE_USE, Character.UNASSIGNED,
-            Character.SPACE_SEPARATOR, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR)
-            .map(Byte::intValue).collect(Collectors.toSet());
+    /// A bit for each type of characters that Go does not print. The space is an exception.
+    private static final int INVISIBLE = 1 << Character.CONTROL | 1 << Character.FORMAT
+            | 1 << Character.SURROGATE | 1 << Character.PRIVATE_USE | 1 << Character.UNASSIGNED
+            | 1 << Character.SPACE_SEPARATOR | 1 << Character.LINE_SEPARATOR
+            | 1 << Character.PARAGRAPH_SEPARATOR;
+    /// Writes bytes in the form `\x66\x6f\x6f`.
+    static final Escapes HEX = new Escapes(GoText::hex);
+    private static final Escapes OF_BYTES =
+            new Escapes(next -> next >= DELETE ? hex(next) : escape(next));
 
     private GoText() {
     }
@@ -27,33 +30,56 @@ public final class GoText {
         return bytes.toStringUtf8();
     }
 
-    /// Formats bytes in the form `\x66\x6f\x6f`.
-    static String hex(ByteString bytes) {
-        return bytes.isEmpty() ? "" : "\\x" + HexFormat.ofDelimiter("\\x").formatHex(
-                bytes.toByteArray());
+    private static String hex(int unsignedByte) {
+        return "\\x".concat(HexFormat.of().toHexDigits((byte) unsignedByte));
     }
 
     /// Formats bytes as a quoted string, with escapes for unprintable characters.
     public static String quoted(ByteString bytes) {
-        return bytes.isValidUtf8() ? quoted(bytes.toStringUtf8()) : '"' + escapedBytes(bytes) + '"';
+        TextBuffer text = new TextBuffer(bytes.size() + 2);
+        appendQuoted(text, bytes);
+        return new String(text.take(), StandardCharsets.UTF_8);
+    }
+
+    /// Appends the text of [#quoted(ByteString)].
+    static void appendQuoted(TextBuffer text, ByteString bytes) {
+        byte[] array = bytes.toByteArray();
+        if (isBelowDelete(array) || !bytes.isValidUtf8()) {
+            text.append('"').append(array, OF_BYTES).append('"');
+        } else {
+            text.append(quoted(bytes.toStringUtf8()));
+        }
+    }
+
+    /// Whether all bytes are characters of ASCII other than its last one.
+    static boolean isBelowDelete(byte[] bytes) {
+        int highBits = 0;
+        for (byte next : bytes) {
+            highBits |= next | next + 1;
+        }
+        return (highBits & 0x80) == 0;
     }
 
     /// Formats a text as a quoted string, with escapes for unprintable characters.
     public static String quoted(String text) {
-        StringBuilder out = new StringBuilder("\"");
-        text.codePoints().forEach(point -> out.append(escaped(point)));
-        return out.append('"').toString();
-    }
-
-    private static String escapedBytes(ByteString bytes) {
-        StringBuilder out = new StringBuilder();
-        for (byte b : bytes) {
-            out.append(b < 0 ? String.format("\\x%02x", b & 0xff) : escaped(b));
+        StringBuilder out = new StringBuilder(text.length() + 2).append('"');
+        int start = 0;
+        int at = 0;
+        while (at < text.length()) {
+            int point = text.codePointAt(at);
+            int end = at + Character.charCount(point);
+            String escape = escape(point);
+            if (escape != null) {
+                out.append(text, start, at).append(escape);
+                start = end;
+            }
+            at = end;
         }
-        return out.toString();
+        return out.append(text, start, at).append('"').toString();
     }
 
-    private static String escaped(int point) {
+    /// Returns null for a character that needs no escape.
+    private static String escape(int point) {
         return switch (point) {
             case '"' -> "\\\"";
             case '\\' -> "\\\\";
@@ -64,16 +90,17 @@ public final class GoText {
             case '\f' -> "\\f";
             case 0x07 -> "\\a";
             case 0x0b -> "\\v";
-            default -> point == ' ' || !INVISIBLE.contains(Character.getType(point))
-                    ? Character.toString(point) : numbered(point);
+            default -> point >= ' ' && point < DELETE
+                    || (INVISIBLE >> Character.getType(point) & 1) == 0 ? null : numbered(point);
         };
     }
 
     private static String numbered(int point) {
         if (point < ' ' || point == DELETE) {
-            return String.format("\\x%02x", point);
+            return hex(point);
         }
-        return String.format(Character.isBmpCodePoint(point) ? "\\u%04x" : "\\U%08x", point);
+        return Character.isBmpCodePoint(point) ? "\\u" + HexFormat.of().toHexDigits((char) point)
+                : "\\U" + HexFormat.of().toHexDigits(point);
     }
 
     /// Decodes a string that [#quoted(ByteString)] has encoded, passed without its quotes.

@@ -2,10 +2,9 @@ package kv.shell.render;
 
 import com.google.protobuf.Message;
 import java.io.PrintStream;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import kv.api.json.JsonOutput;
+import kv.api.json.MessageJson;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
@@ -23,11 +22,14 @@ import kv.api.text.GoDuration;
 final class JsonFormat extends MessageFormat {
 
     private final PrintStream out;
-    private final boolean hex;
+    private final JsonOutput json;
+    /// The form of responses about members.
+    private final MessageJson membership;
 
     JsonFormat(PrintStream out, boolean hex) {
         this.out = out;
-        this.hex = hex;
+        json = JsonOutput.inPieces(JsonText.BEGIN_BYTES, out::writeBytes);
+        membership = hex ? MessageJson.ETCDCTL_HEX : MessageJson.ETCDCTL;
     }
 
     @Override
@@ -37,117 +39,127 @@ final class JsonFormat extends MessageFormat {
 
     @Override
     public void members(MemberListResponse answer) {
-        print(hex ? MessageJson.withHexIds(answer) : MessageJson.of(answer));
+        membership.write(json, answer);
+        endLine();
     }
 
     @Override
     public void changed(String sentence, Message answer) {
-        print(hex ? MessageJson.withHexIds(answer) : MessageJson.of(answer));
+        membership.write(json, answer);
+        endLine();
     }
 
     @Override
     public void watch(WatchResponse answer) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("Header", MessageJson.of(answer.getHeader()));
-        json.put("Events", new MappedList<>(answer.getEventsList(), MessageJson::of));
-        json.put("CompactRevision", answer.getCompactRevision());
-        json.put("Canceled", answer.getCanceled());
-        json.put("Created", answer.getCreated());
-        json.put("CancelReason", answer.getCancelReason());
-        print(json);
+        MessageJson.ETCDCTL.write(json.beginObject().name("Header"), answer.getHeader());
+        json.name("Events").beginArray();
+        answer.getEventsList().forEach(event -> MessageJson.ETCDCTL.write(json, event));
+        json.endArray()
+                .name("CompactRevision").value(answer.getCompactRevision())
+                .name("Canceled").value(answer.getCanceled())
+                .name("Created").value(answer.getCreated())
+                .name("CancelReason").value(answer.getCancelReason()).endObject();
+        endLine();
         out.flush();
     }
 
     @Override
     public void statuses(List<Answer<StatusResponse>> answers) {
-        print(answers(answers, "Status"));
+        answers(answers, "Status");
     }
 
     @Override
     public void hashes(List<Answer<HashKVResponse>> answers) {
-        print(answers(answers, "HashKV"));
+        answers(answers, "HashKV");
     }
 
     @Override
     public void health(List<Health> endpoints) {
-        List<Object> all = new ArrayList<>();
+        json.beginArray();
         for (Health health : endpoints) {
-            Map<String, Object> one = new LinkedHashMap<>();
-            one.put("endpoint", health.endpoint());
-            one.put("health", health.healthy());
-            one.put("took", GoDuration.inOneUnit(health.tookNs()));
+            json.beginObject().name("endpoint").value(health.endpoint())
+                    .name("health").value(health.healthy())
+                    .name("took").value(GoDuration.inOneUnit(health.tookNs()));
             if (!health.error().isEmpty()) {
-                one.put("error", health.error());
+                json.name("error").value(health.error());
             }
-            all.add(one);
+            json.endObject();
         }
-        print(all);
+        json.endArray();
+        endLine();
     }
 
     @Override
     public void granted(LeaseGrantResponse answer) {
-        Map<String, Object> json = header(answer.getHeader());
-        json.put("ID", answer.getID());
-        json.put("TTL", answer.getTTL());
-        json.put("Error", answer.getError());
-        print(json);
+        beginLease(answer.getHeader()).name("ID").value(answer.getID())
+                .name("TTL").value(answer.getTTL())
+                .name("Error").value(answer.getError()).endObject();
+        endLine();
     }
 
     @Override
     public void keptAlive(LeaseKeepAliveResponse answer) {
-        Map<String, Object> json = header(answer.getHeader());
-        json.put("ID", answer.getID());
-        json.put("TTL", answer.getTTL());
-        print(json);
+        beginLease(answer.getHeader()).name("ID").value(answer.getID())
+                .name("TTL").value(answer.getTTL()).endObject();
+        endLine();
         out.flush();
     }
 
     @Override
     public void timeToLive(LeaseTimeToLiveResponse answer, boolean withKeys) {
-        Map<String, Object> json = header(answer.getHeader());
-        json.put("id", answer.getID());
-        json.put("ttl", answer.getTTL());
-        json.put("granted-ttl", answer.getGrantedTTL());
-        json.put("keys", MessageJson.of(answer).get("keys"));
-        print(json);
+        beginLease(answer.getHeader()).name("id").value(answer.getID())
+                .name("ttl").value(answer.getTTL())
+                .name("granted-ttl").value(answer.getGrantedTTL()).name("keys");
+        if (answer.getKeysCount() == 0) {
+            json.literal("null");
+        } else {
+            json.beginArray();
+            answer.getKeysList().forEach(json::base64);
+            json.endArray();
+        }
+        json.endObject();
+        endLine();
     }
 
     @Override
     public void leases(LeaseLeasesResponse answer) {
-        Map<String, Object> json = header(answer.getHeader());
-        json.put("leases",
-                new MappedList<>(answer.getLeasesList(), lease -> Map.of("id", lease.getID())));
-        print(json);
+        beginLease(answer.getHeader()).name("leases").beginArray();
+        answer.getLeasesList().forEach(
+                lease -> json.beginObject().name("id").value(lease.getID()).endObject());
+        json.endArray().endObject();
+        endLine();
     }
 
     @Override
     public void list(Listing listing) {
-        print(listing.records());
+        JsonText.add(json, listing.records());
+        endLine();
     }
 
-    /// Formats the header of a lease response. Its fields are on the top level of the JSON object.
-    private static Map<String, Object> header(ResponseHeader header) {
-        return MessageJson.of(header);
+    /// Begins a lease response. The fields of its header are on the top level of the JSON object.
+    private JsonOutput beginLease(ResponseHeader header) {
+        MessageJson.ETCDCTL.writeFields(json.beginObject(), header);
+        return json;
     }
 
-    private static <M extends Message> List<Object> answers(List<Answer<M>> answers, String name) {
-        List<Object> all = new ArrayList<>();
+    private <M extends Message> void answers(List<Answer<M>> answers, String name) {
+        json.beginArray();
         for (Answer<M> answer : answers) {
-            Map<String, Object> one = new LinkedHashMap<>();
-            one.put("Endpoint", answer.endpoint());
-            one.put(name, MessageJson.of(answer.message()));
-            all.add(one);
+            json.beginObject().name("Endpoint").value(answer.endpoint());
+            MessageJson.ETCDCTL.write(json.name(name), answer.message());
+            json.endObject();
         }
-        return all;
+        json.endArray();
+        endLine();
     }
 
     @Override
     void write(Message answer) {
-        print(MessageJson.of(answer));
+        MessageJson.ETCDCTL.write(json, answer);
+        endLine();
     }
 
-    private void print(Object json) {
-        JsonText.write(json, out::print);
-        out.println();
+    private void endLine() {
+        out.writeBytes(json.endLine().take());
     }
 }

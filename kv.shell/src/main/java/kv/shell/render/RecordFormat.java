@@ -3,14 +3,13 @@ package kv.shell.render;
 import com.google.gson.JsonNull;
 import com.google.protobuf.Message;
 import java.io.PrintStream;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
+import kv.api.json.JsonOutput;
 import kv.api.pb.etcdserverpb.HashKVResponse;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
 import kv.api.pb.etcdserverpb.LeaseKeepAliveResponse;
@@ -24,10 +23,6 @@ import kv.api.text.GoDuration;
 
 /// Prints [Records] for programs: as JSON lines, YAML or CSV. etcdctl does not have these formats.
 final class RecordFormat extends MessageFormat {
-
-    /// What JSON leaves as it is, but YAML forbids, or reads as a line break or a byte order mark.
-    private static final Pattern NOT_YAML =
-            Pattern.compile("[\\x7f-\\x9f\\x{feff}\\x{fffe}\\x{ffff}]");
 
     /// Fields that the first events of a watch may not have, but later ones.
     private static final List<String> OF_LATER_EVENTS =
@@ -51,30 +46,16 @@ final class RecordFormat extends MessageFormat {
 
     /// Creates the format with one JSON object on each line. It leaves out fields that are null.
     static RecordFormat jsonLines(PrintStream out) {
+        JsonOutput json = JsonOutput.inPieces(JsonText.BEGIN_BYTES, out::writeBytes);
         return each("jsonl", out, record -> {
             record.values().removeIf(JsonNull.class::isInstance);
-            JsonText.write(record, out::print);
-            out.println();
+            out.writeBytes(JsonText.add(json, record).endLine().take());
         });
     }
 
-    /// Creates the YAML format, a list of mappings. JSON values are also YAML, except for some
-    /// characters.
+    /// Creates the YAML format, a list of mappings.
     static RecordFormat yaml(PrintStream out) {
-        return each("yaml", out, record -> {
-            String indent = "- ";
-            for (Map.Entry<String, Object> field : record.entrySet()) {
-                out.print(indent + field.getKey() + ": ");
-                JsonText.write(field.getValue(), piece -> out.print(yaml(piece)));
-                indent = "\n  ";
-            }
-            out.println(record.isEmpty() ? indent : "");
-        });
-    }
-
-    private static String yaml(String json) {
-        return NOT_YAML.matcher(json).replaceAll(found ->
-                "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)));
+        return each("yaml", out, new YamlRecords(out)::print);
     }
 
     private static RecordFormat each(

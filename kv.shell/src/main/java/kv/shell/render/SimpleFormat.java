@@ -29,6 +29,7 @@ import kv.api.pb.etcdserverpb.WatchResponse;
 import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.api.text.GoDuration;
+import kv.api.text.TextBuffer;
 import kv.client.values.KubernetesView;
 
 /// The default format: keys and values on separate lines, tables as comma-separated rows.
@@ -40,6 +41,8 @@ final class SimpleFormat implements Format {
     private final boolean valuesAlone;
     private final boolean decoded;
     private final boolean managedFields;
+    /// The lines of one pair or event, which are printed at once.
+    private final TextBuffer lines = new TextBuffer(0);
 
     /// @param decoded whether objects of Kubernetes are printed as YAML
     SimpleFormat(
@@ -104,7 +107,7 @@ final class SimpleFormat implements Format {
     @Override
     public void watch(WatchResponse answer) {
         for (Event event : answer.getEventsList()) {
-            out.println(event.getType());
+            lines.append(event.getType().name()).append('\n');
             if (event.hasPrevKv()) {
                 keyValue(event.getPrevKv());
             }
@@ -239,15 +242,20 @@ final class SimpleFormat implements Format {
         }
         Optional<String> object = !decoded ? Optional.empty()
                 : KubernetesView.ofProtobuf(pair.getValue()).map(view -> view.yaml(managedFields));
-        object.ifPresentOrElse(out::print, () -> bytes(pair.getValue()));
+        if (object.isPresent()) {
+            lines.append(object.get());
+        } else {
+            bytes(pair.getValue());
+        }
+        lines.moveTo(out);
     }
 
     private void bytes(ByteString bytes) {
         if (hex) {
-            out.println(GoText.hex(bytes));
+            lines.append(bytes.toByteArray(), GoText.HEX);
         } else {
-            out.writeBytes(bytes.toByteArray());
-            out.println();
+            lines.append(bytes);
         }
+        lines.append('\n');
     }
 }

@@ -8,11 +8,12 @@ import java.util.regex.Pattern;
 /// Finds what a spreadsheet would run as a formula in a cell of CSV. Stateless.
 final class SpreadsheetFormulas {
 
+    /// A spreadsheet treats the full-width forms of `-`, `=`, `+` and `@` like the ASCII ones.
+    private static final String SIGNS = "-=+@\uff0d\uff1d\uff0b\uff20";
     /// A spreadsheet that expects another separator than the comma also starts a cell after a
-    /// semicolon, a tab or a line break. It treats the full-width forms of `-`, `=`, `+` and `@`
-    /// like the ASCII ones.
-    private static final Pattern FORMULA_START = Pattern.compile(
-            "(^|[;\\t\\r\\n])(?=[ \"]*+[-=+@\\uff0d\\uff1d\\uff0b\\uff20])");
+    /// semicolon, a tab or a line break.
+    private static final Pattern FORMULA_START =
+            Pattern.compile("(^|[;\\t\\r\\n])(?=[ \"]*+[" + SIGNS + "])");
     private static final Pattern NUMBER = Pattern.compile("-[0-9]+(\\.[0-9]+)?");
 
     private SpreadsheetFormulas() {
@@ -20,8 +21,20 @@ final class SpreadsheetFormulas {
 
     /// Puts an apostrophe before each formula, which makes it text.
     static String asText(String cell) {
-        return NUMBER.matcher(cell).matches()
+        return !mayHaveFormula(cell) || NUMBER.matcher(cell).matches()
                 ? cell : FORMULA_START.matcher(cell).replaceAll("$1'");
+    }
+
+    /// Spares most cells the search for the pattern, which is much slower.
+    private static boolean mayHaveFormula(String cell) {
+        boolean atStart = true;
+        for (char next : cell.toCharArray()) {
+            if (atStart && SIGNS.indexOf(next) >= 0) {
+                return true;
+            }
+            atStart = next == ';' || next < ' ' || atStart && (next == ' ' || next == '"');
+        }
+        return false;
     }
 
     /// Returns a function that leaves cells as they are, and warns of the first formula.

@@ -34,10 +34,15 @@ class GoTextTest {
         assertThrows(NumberFormatException.class, () -> GoText.unescaped("\\Uffffffff"));
     }
 
+    /// Text of ASCII and invalid bytes are quoted by a table, all other text by its characters.
     @Test
-    void hexadecimalNamesEveryByte() {
-        assertEquals("\\x66\\x6f\\x6f", GoText.hex(ByteString.copyFromUtf8("foo")));
-        assertEquals("", GoText.hex(ByteString.EMPTY));
+    void bytesAreQuotedLikeText() {
+        for (char next = 0; next < 0x100; next++) {
+            String text = "a" + next + "b";
+            assertEquals(GoText.quoted(text), GoText.quoted(ByteString.copyFromUtf8(text)));
+        }
+        assertEquals("\"a\\x00\\\"\\x7f\\xff\\n\"",
+                GoText.quoted(ByteString.fromHex("6100227fff0a")));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package kv.plugin.api.v2.http;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,10 +52,10 @@ record Form(Map<String, List<String>> values) {
             return text.replace('+', ' ');
         }
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        var decoded = new ByteArrayOutputStream(bytes.length);
+        int length = 0; // the decoded bytes replace those that have been read
         for (int i = 0; i < bytes.length; i++) {
             if (bytes[i] != '%') {
-                decoded.write(bytes[i] == '+' ? ' ' : bytes[i]);
+                bytes[length++] = bytes[i] == '+' ? (byte) ' ' : bytes[i];
                 continue;
             }
             int high = i + 1 < bytes.length ? Character.digit(bytes[i + 1], 16) : -1;
@@ -66,10 +65,10 @@ record Form(Map<String, List<String>> values) {
                         bytes, i, Math.min(3, bytes.length - i), StandardCharsets.UTF_8);
                 throw new V2Failure(V2Error.INVALID_FORM, "invalid URL escape \"" + escape + "\"");
             }
-            decoded.write(high << 4 | low);
+            bytes[length++] = (byte) (high << 4 | low);
             i += 2;
         }
-        return decoded.toString(StandardCharsets.UTF_8);
+        return new String(bytes, 0, length, StandardCharsets.UTF_8);
     }
 
     boolean has(String name) {

@@ -1,8 +1,9 @@
 package kv.plugin.api.v2.http;
 
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
+import kv.api.json.JsonOutput;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.spi.http.HttpExchange;
 import kv.plugin.api.v2.json.EventJson;
@@ -62,7 +63,9 @@ final class KeyResponses {
         return line(json -> EventJson.write(json, shown, quiet));
     }
 
-    private static byte[] line(GoJson.Content content) {
-        return (GoJson.of(content) + "\n").getBytes(StandardCharsets.UTF_8);
+    private static byte[] line(Consumer<JsonOutput> content) {
+        JsonOutput json = GoJson.output();
+        content.accept(json);
+        return json.endLine().take();
     }
 }

@@ -1,8 +1,6 @@
 package kv.plugin.api.v2.http;
 
-import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.MessageLite;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +8,7 @@ import java.util.stream.Collectors;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.StatusCode;
+import kv.api.json.JsonOutput;
 import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberRemoveRequest;
@@ -132,7 +131,7 @@ record MembersHandler(MemberAccess member) {
         reply.document(status, GoJson.of(json -> write(json, member)) + "\n");
     }
 
-    private static void writeAll(JsonWriter json, List<Member> members) throws IOException {
+    private static void writeAll(JsonOutput json, List<Member> members) {
         json.beginObject().name("members").beginArray();
         for (Member member : members) {
             write(json, member);
@@ -140,7 +139,7 @@ record MembersHandler(MemberAccess member) {
         json.endArray().endObject();
     }
 
-    private static void write(JsonWriter json, Member member) throws IOException {
+    private static void write(JsonOutput json, Member member) {
         json.beginObject().name("id").value(Long.toHexString(member.getID()))
                 .name("name").value(member.getName());
         write(json.name("peerURLs"), member.getPeerURLsList());
@@ -148,7 +147,7 @@ record MembersHandler(MemberAccess member) {
         json.endObject();
     }
 
-    private static void write(JsonWriter json, List<String> urls) throws IOException {
+    private static void write(JsonOutput json, List<String> urls) {
         json.beginArray();
         for (String url : urls) {
             json.value(url);

@@ -68,6 +68,6 @@ record StatsHandler(KeySpace keys, Instant started) {
                 .forEach(one -> followers.add(Long.toHexString(one.getID()), new JsonObject()));
         return GoJson.of(json -> json.beginObject()
                 .name("leader").value(Long.toHexString(status.getLeader()))
-                .name("followers").jsonValue(followers.toString()).endObject());
+                .name("followers").literal(followers.toString()).endObject());
     }
 }

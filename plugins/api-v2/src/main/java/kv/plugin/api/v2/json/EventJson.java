@@ -2,8 +2,6 @@ package kv.plugin.api.v2.json;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.stream.JsonWriter;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -12,6 +10,7 @@ import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import kv.api.json.JsonOutput;
 import kv.plugin.api.v2.tree.Event;
 import kv.plugin.api.v2.tree.Event.Action;
 import kv.plugin.api.v2.tree.Node;
@@ -32,7 +31,7 @@ public final class EventJson {
     /// Writes an event.
     ///
     /// @param quiet whether to omit the nodes
-    public static void write(JsonWriter json, Event event, boolean quiet) throws IOException {
+    public static void write(JsonOutput json, Event event, boolean quiet) {
         json.beginObject().name("action").value(event.action().text());
         if (!quiet) {
             write(json.name("node"), event.node());
@@ -47,7 +46,7 @@ public final class EventJson {
     }
 
     /// Writes a node.
-    public static void write(JsonWriter json, Node node) throws IOException {
+    public static void write(JsonOutput json, Node node) {
         json.beginObject();
         if (!node.key().isEmpty()) {
             json.name("key").value(node.key());
@@ -74,8 +73,7 @@ public final class EventJson {
         json.endObject();
     }
 
-    private static void writeUnlessZero(JsonWriter json, String name, long value)
-            throws IOException {
+    private static void writeUnlessZero(JsonOutput json, String name, long value) {
         if (value != 0) {
             json.name(name).value(value);
         }

@@ -4,9 +4,11 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import kv.api.json.JsonOutput;
 import kv.plugin.api.v2.json.EventJson;
 import kv.plugin.api.v2.json.GoJson;
 import kv.plugin.api.v2.tree.Event;
@@ -34,17 +36,18 @@ final class StoredValues {
 
     /// Encodes the value of a node. The path is not part of it, because the key contains it.
     static ByteString encode(Node node) {
-        return ByteString.copyFromUtf8(GoJson.of(json -> EventJson.write(json, node.at(""))));
+        JsonOutput json = GoJson.output();
+        EventJson.write(json, node.at(""));
+        return UnsafeByteOperations.unsafeWrap(json.take());
     }
 
     static ByteString encode(LogValue log) {
-        return ByteString.copyFromUtf8(GoJson.of(json -> {
-            json.beginObject().name("index").value(log.index()).name("events").beginArray();
-            for (Event event : log.events()) {
-                EventJson.write(json, event, false);
-            }
-            json.endArray().endObject();
-        }));
+        JsonOutput json = GoJson.output().beginObject()
+                .name("index").value(log.index()).name("events").beginArray();
+        for (Event event : log.events()) {
+            EventJson.write(json, event, false);
+        }
+        return UnsafeByteOperations.unsafeWrap(json.endArray().endObject().take());
     }
 
     static Optional<Node> node(String path, ByteString value) {

@@ -5,6 +5,7 @@ import com.google.gson.stream.JsonToken;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -79,7 +80,7 @@ final class Scalars {
         Base64.Decoder decoder = forUrls ? Base64.getUrlDecoder() : Base64.getDecoder();
         String oneLine = base64.indexOf('\n') < 0 && base64.indexOf('\r') < 0
                 ? base64 : base64.replace("\n", "").replace("\r", "");
-        return ByteString.copyFrom(decoder.decode(oneLine));
+        return UnsafeByteOperations.unsafeWrap(decoder.decode(oneLine));
     }
 
     /// Returns the text. Rejects it if it contains an unpaired surrogate, which has no UTF-8

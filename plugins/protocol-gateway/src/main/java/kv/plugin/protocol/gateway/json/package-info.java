@@ -10,6 +10,6 @@
 /// - Unknown fields and unknown enum names are ignored. Duplicate fields, two fields of one
 ///   `oneof`, and values of the wrong type are errors.
 ///
-/// Protobuf's Java library differs in the last point and writes lowerCamelCase, so only the JSON
-/// syntax comes from a library (Gson).
+/// Protobuf's Java library differs in the last point and writes lowerCamelCase, so requests
+/// take only their syntax from a library (Gson). Responses are written by `kv.api.json`.
 package kv.plugin.protocol.gateway.json;
