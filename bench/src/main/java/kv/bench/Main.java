@@ -3,6 +3,7 @@ package kv.bench;
 import java.util.ArrayList;
 import java.util.List;
 import kv.bench.backup.BackupCommand;
+import kv.bench.calls.CallsCommand;
 import kv.bench.contest.ReportCommand;
 import kv.bench.cores.CoresCommand;
 import kv.bench.distance.DistanceCommand;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Command;
             ProductionCommand.class, ReportCommand.class, ColdCommand.class, RestartCommand.class,
             LoadCommand.class, WatchCommand.class, LargeCommand.class,
             SecureCommand.class, FloodCommand.class, OverloadCommand.class, BackupCommand.class,
-            DistanceCommand.class, HandoversCommand.class,
+            DistanceCommand.class, HandoversCommand.class, CallsCommand.class,
             YearCommand.class, CoresCommand.class, LocksCommand.class, IndexCommand.class})
 public final class Main {
 

@@ -115,6 +115,16 @@ public final class Contest {
             progress.accept(String.format(
                     Locale.ROOT, "  %-52s %,12.2f %s", measure.title(), value, measure.unit()));
         }
+
+        /// Records what a call has cost, and prints it.
+        ///
+        /// @param micros the figure that the target is for
+        /// @param allCpuMicros the CPU time of all threads of the process
+        public void read(String call, CallTarget target, double micros, double allCpuMicros) {
+            readings.add(new CallCost(call, target, false), micros);
+            readings.add(new CallCost(call, target, true), allCpuMicros);
+            progress.accept(CallTable.progressLine(call, micros, allCpuMicros));
+        }
     }
 
     /// Measures one server.
@@ -199,6 +209,11 @@ public final class Contest {
     /// Whether the peer takes turns too.
     public boolean hasPeer() {
         return !alone;
+    }
+
+    /// The program of `--kvd`.
+    public String kvd() {
+        return kvd;
     }
 
     /// The peer's program.

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The measurements of kvd and of the compared server, the peer. In a results file, each value is a
 /// line such as `IDLE_CPU kvd 4.2`. Used by one thread.
@@ -34,16 +35,28 @@ record ContestResults(Readings peer, Readings kvd) {
             throw new IllegalArgumentException("a row, a server and a value are expected");
         }
         Readings server = words[1].equals("kvd") ? kvd : peer;
-        server.add(Measure.valueOf(words[0]), Double.parseDouble(words[2]));
+        server.add(Quantity.parse(words[0]), Double.parseDouble(words[2]));
     }
 
     void write(Path file) throws IOException {
         List<String> lines = new ArrayList<>();
-        for (Measure measure : Measure.values()) {
+        for (Quantity measure : quantities()) {
             peer.of(measure).forEach(value -> lines.add(measure + " peer " + value));
             kvd.of(measure).forEach(value -> lines.add(measure + " kvd " + value));
         }
         Files.write(file, lines);
+    }
+
+    /// The measurements that either server has.
+    List<Quantity> quantities() {
+        return Stream.concat(peer.quantities().stream(), kvd.quantities().stream()).distinct()
+                .toList();
+    }
+
+    /// Adds the values of another run, so that the medians cover both.
+    void addAll(ContestResults other) {
+        peer.addAll(other.peer);
+        kvd.addAll(other.kvd);
     }
 
     /// Replaces the values of each measure that `newer` contains, and keeps all other measures.
@@ -53,14 +66,14 @@ record ContestResults(Readings peer, Readings kvd) {
     }
 
     /// The ratio of kvd's median to the peer's; empty if either is missing, or the peer's is 0.
-    Optional<MeasureRatio> ratio(Measure measure) {
+    Optional<MeasureRatio> ratio(Quantity measure) {
         List<Double> ours = kvd.of(measure);
         List<Double> theirs = peer.of(measure);
         double base = peer.median(measure).orElse(0);
         if (ours.isEmpty() || base == 0) {
             return Optional.empty();
         }
-        return Optional.of(new MeasureRatio(measure, kvd.median(measure).orElseThrow() / base,
+        return Optional.of(new MeasureRatio(kvd.median(measure).orElseThrow() / base,
                 IntStream.range(0, Math.min(ours.size(), theirs.size()))
                         .filter(turn -> theirs.get(turn) != 0)
                         .mapToDouble(turn -> ours.get(turn) / theirs.get(turn))

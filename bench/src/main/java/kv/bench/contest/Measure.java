@@ -2,9 +2,9 @@ package kv.bench.contest;
 
 import java.util.OptionalDouble;
 
-/// All measurements, in the order of the table. The target is the intended ratio to etcd 3.7; `-`
-/// if there is none.
-public enum Measure {
+/// The measurements of all commands but `calls`, in the order of the table. The target is the
+/// intended ratio to etcd 3.7; `-` if there is none.
+public enum Measure implements Quantity {
     PODS_HIGHEST_RATE("pods, highest rate: writes per second", "", "3"),
     PODS_HIGHEST_CPU("pods, highest rate: CPU for a write", "ms", "0.3"),
     PODS_HIGHEST_WRITTEN("pods, highest rate: bytes to disk for a write", "KB", "0.5"),

@@ -8,7 +8,7 @@ import java.util.Locale;
 /// @param value the ratio of the medians
 /// @param pairRatios statistics of the ratios of single runs, each paired with the other server's
 ///     run
-record MeasureRatio(Measure measure, double value, DoubleSummaryStatistics pairRatios) {
+record MeasureRatio(double value, DoubleSummaryStatistics pairRatios) {
 
     static String formatRatio(double ratio) {
         return String.format(Locale.ROOT, "%.2f", ratio);
@@ -21,7 +21,7 @@ record MeasureRatio(Measure measure, double value, DoubleSummaryStatistics pairR
     }
 
     /// Returns `met` or `missed` for the measure's target ratio; empty if the measure has none.
-    String targetStatus() {
+    String targetStatus(Measure measure) {
         if (measure.targetRatio().isEmpty()) {
             return "";
         }

@@ -50,15 +50,16 @@ final class RatioChart {
     }
 
     static String of(ContestResults results) {
-        List<MeasureRatio> rows = Arrays.stream(Measure.values())
+        List<Measure> rows = Arrays.stream(Measure.values())
                 .filter(measure -> measure.targetRatio().isPresent())
-                .flatMap(measure -> results.ratio(measure).stream()).toList();
+                .filter(measure -> results.ratio(measure).isPresent()).toList();
         int bottom = PLOT_TOP_Y + rows.size() * ROW_HEIGHT_PIXELS;
         RatioChart chart = new RatioChart();
         chart.add(SVG_HEADER.strip(), WIDTH_PIXELS, bottom + ROW_HEIGHT_PIXELS / 2);
         chart.drawScale(bottom);
         for (int i = 0; i < rows.size(); i++) {
-            chart.drawRow(rows.get(i), PLOT_TOP_Y + i * ROW_HEIGHT_PIXELS + ROW_HEIGHT_PIXELS / 2);
+            chart.drawRow(rows.get(i), results.ratio(rows.get(i)).orElseThrow(),
+                    PLOT_TOP_Y + i * ROW_HEIGHT_PIXELS + ROW_HEIGHT_PIXELS / 2);
         }
         chart.add("</svg>");
         return chart.svg.toString();
@@ -74,8 +75,7 @@ final class RatioChart {
         }
     }
 
-    private void drawRow(MeasureRatio ratio, int y) {
-        Measure measure = ratio.measure();
+    private void drawRow(Measure measure, MeasureRatio ratio, int y) {
         double end = horizontalPosition(measure, ratio.value());
         add("<text x=\"16\" y=\"%d\">%s</text>", y + 4, measure.title());
         add("<rect class=\"%s\" x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"14\"/>",

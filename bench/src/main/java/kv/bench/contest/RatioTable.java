@@ -1,5 +1,6 @@
 package kv.bench.contest;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -28,6 +29,14 @@ final class RatioTable {
     }
 
     private static String of(ContestResults results, String other, boolean withTargets) {
+        List<Quantity> all = results.quantities();
+        return (all.stream().anyMatch(Measure.class::isInstance)
+                ? ofMeasures(results, other, withTargets) : "")
+                + (all.stream().anyMatch(CallCost.class::isInstance)
+                ? new CallTable(results, other, withTargets).text() : "");
+    }
+
+    private static String ofMeasures(ContestResults results, String other, boolean withTargets) {
         TextTable table = TextTable.forColumns(
                 Help.defaultColorScheme(Ansi.OFF),
                 new Column(TITLE_WIDTH, 0, Overflow.TRUNCATE),
@@ -51,7 +60,8 @@ final class RatioTable {
                         ratio.map(known -> MeasureRatio.formatRatio(known.value())).orElse("-"),
                         ratio.map(MeasureRatio::rangeText).orElse("-"),
                         withTargets ? measure.target() : "",
-                        withTargets ? ratio.map(MeasureRatio::targetStatus).orElse("") : "");
+                        ratio.filter(_ -> withTargets).map(known -> known.targetStatus(measure))
+                                .orElse(""));
             }
         }
         return table.toString();

@@ -1,17 +1,18 @@
 package kv.bench.contest;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 
 /// The measurements of one server over all runs. Used by one thread.
 public final class Readings {
 
-    private final Map<Measure, List<Double>> values = new EnumMap<>(Measure.class);
+    private final Map<Quantity, List<Double>> values = new LinkedHashMap<>();
 
-    public void add(Measure measure, double value) {
+    public void add(Quantity measure, double value) {
         values.computeIfAbsent(measure, unused -> new ArrayList<>()).add(value);
     }
 
@@ -20,13 +21,23 @@ public final class Readings {
         newer.values.forEach((measure, all) -> values.put(measure, new ArrayList<>(all)));
     }
 
+    /// Adds the values of another run to the own ones.
+    void addAll(Readings other) {
+        other.values.forEach((measure, all) -> all.forEach(value -> add(measure, value)));
+    }
+
+    /// The measurements that have values.
+    Set<Quantity> quantities() {
+        return values.keySet();
+    }
+
     /// All values of a measurement, in order.
-    public List<Double> of(Measure measure) {
+    public List<Double> of(Quantity measure) {
         return values.getOrDefault(measure, List.of());
     }
 
     /// The median of a measurement; empty if there is no value.
-    public OptionalDouble median(Measure measure) {
+    public OptionalDouble median(Quantity measure) {
         List<Double> sorted = of(measure).stream().sorted().toList();
         if (sorted.isEmpty()) {
             return OptionalDouble.empty();

@@ -18,8 +18,12 @@ import picocli.CommandLine.Spec;
 public final class ReportCommand implements Callable<Integer> {
 
     @Parameters(arity = "1..*", paramLabel = "FILE",
-            description = "If several files have a row, the last one counts.")
+            description = "If several files have a row, the last one counts, unless --medians"
+                    + " is given.")
     private List<Path> files;
+
+    @Option(names = "--medians", description = "Takes the medians over all files that have a row.")
+    private boolean medians;
 
     @Option(names = "--chart", description = "Draws the main ratios into an SVG file.")
     private Path chart;
@@ -31,7 +35,11 @@ public final class ReportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         ContestResults all = new ContestResults();
         for (Path file : files) {
-            all.update(ContestResults.read(file));
+            if (medians) {
+                all.addAll(ContestResults.read(file));
+            } else {
+                all.update(ContestResults.read(file));
+            }
         }
         all.show(spec.commandLine().getOut(), chart);
         return 0;

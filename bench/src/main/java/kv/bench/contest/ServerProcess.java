@@ -156,6 +156,27 @@ public final class ServerProcess implements AutoCloseable {
                 "--initial-advertise-peer-urls", relayUrl.orElse(peer),
                 "--initial-cluster", initialCluster,
                 "--quota-backend-bytes", Long.toString(QUOTA_BYTES)));
+        launch(command);
+    }
+
+    /// Starts a proxy in place of a server, and waits until `/health` answers through it.
+    ///
+    /// @param kind `gateway` or `grpc-proxy`
+    public void startProxy(String kind, ServerProcess server)
+            throws IOException, InterruptedException {
+        String address = "127.0.0.1:" + clientPort;
+        List<String> command = new ArrayList<>(List.of(binary, kind, "start",
+                "--listen-addr", address, "--endpoints", "127.0.0.1:" + server.clientPort));
+        if (kind.equals("grpc-proxy")) {
+            // etcd's proxy connects to the address that it advertises.
+            command.addAll(List.of("--advertise-client-url", address,
+                    "--data-dir", dataDirectory().toString()));
+        }
+        launch(command);
+        awaitHealth();
+    }
+
+    private void launch(List<String> command) throws IOException {
         command.addAll(0, commandPrefix);
         command.addAll(flags);
         ProcessBuilder builder = new ProcessBuilder(command);

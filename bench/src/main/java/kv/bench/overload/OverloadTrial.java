@@ -2,6 +2,8 @@ package kv.bench.overload;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import kv.bench.contest.BenchCertificates;
 import kv.bench.contest.Contest;
@@ -9,6 +11,7 @@ import kv.bench.contest.ServerCluster;
 import kv.bench.contest.ServerProcess;
 import kv.bench.load.Clients;
 import kv.bench.pods.ApiServerConnections;
+import kv.bench.process.CpuSample;
 
 /// Measures one load on a new cluster of one server.
 record OverloadTrial(Settings settings, CostlyLoad load, Contest.Turn turn, ServerCluster cluster,
@@ -81,7 +84,28 @@ record OverloadTrial(Settings settings, CostlyLoad load, Contest.Turn turn, Serv
             rate = doubled;
         }
         turn.progress().accept("  saturated by " + clients + " clients");
-        return closedLoop(clients, settings.time().dividedBy(2));
+        List<CpuSample> before = cpuSamples();
+        long startNs = System.nanoTime();
+        double highest = closedLoop(clients, settings.time().dividedBy(2));
+        reportCpu(before, highest * (System.nanoTime() - startNs) / 1e9);
+        return highest;
+    }
+
+    private List<CpuSample> cpuSamples() {
+        return cluster.members().stream().map(member -> CpuSample.of(member.costs())).toList();
+    }
+
+    private void reportCpu(List<CpuSample> before, double answers) {
+        List<CpuSample> after = cpuSamples();
+        long allNs = 0;
+        long workNs = 0;
+        for (int member = 0; member < after.size(); member++) {
+            allNs += after.get(member).allNsSince(before.get(member));
+            workNs += after.get(member).workNsSince(before.get(member));
+        }
+        turn.progress().accept(String.format(Locale.ROOT,
+                "  CPU of all members for an answer: %.1f ms, and %.1f ms for Java's compilers",
+                workNs / 1e6 / answers, (allNs - workNs) / 1e6 / answers));
     }
 
     private double closedLoop(int clients, Duration time) {

@@ -2,6 +2,7 @@ package kv.bench.pods;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import io.grpc.Drainable;
 import io.grpc.MethodDescriptor;
 import java.io.ByteArrayInputStream;
@@ -50,6 +51,12 @@ public final class GrpcMethods {
     /// A method such as `KV/Range`, whose response is not parsed. The result is its size in bytes.
     public static MethodDescriptor<MessageLite, Integer> unparsed(String name) {
         return unary(name, ValueSkippingParser::countBytes);
+    }
+
+    /// A method of any kind and package, such as `v3lockpb.Lock/Lock`, whose responses are parsed.
+    public static <R> MethodDescriptor<MessageLite, R> parsed(String fullName, Parser<R> parser) {
+        return GrpcMethods.<R>unary("", parser::parseFrom).toBuilder().setFullMethodName(fullName)
+                .setType(MethodDescriptor.MethodType.UNKNOWN).build();
     }
 
     private static <R> MethodDescriptor<MessageLite, R> unary(String name,

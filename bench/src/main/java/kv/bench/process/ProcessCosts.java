@@ -18,14 +18,24 @@ public record ProcessCosts(long pid) {
     /// supports.
     private static final double TICKS = 100;
     private static final int UTIME = 11;
-    private static final int STIME = 12;
+    private static final int CUTIME = 13;
 
     /// User and system time of the process since its start.
     public double cpuSeconds() {
+        return statSeconds(UTIME);
+    }
+
+    /// User and system time of the child processes that have ended.
+    public double endedChildrenCpuSeconds() {
+        return statSeconds(CUTIME);
+    }
+
+    /// @param userField the field of a user time, which the system time follows
+    private double statSeconds(int userField) {
         String stat = read("stat");
         // The fields start after the command name, which is in parentheses and may contain spaces.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-        return (Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME])) / TICKS;
+        return (Long.parseLong(fields[userField]) + Long.parseLong(fields[userField + 1])) / TICKS;
     }
 
     /// The CPU time of each living thread in nanoseconds, by its id. Unlike [#cpuSeconds()], it is
@@ -34,6 +44,19 @@ public record ProcessCosts(long pid) {
         Map<String, Long> nanos = new HashMap<>();
         readOfEachThread("schedstat").forEach(
                 (thread, text) -> nanos.put(thread, Long.parseLong(text.split(" ")[0])));
+        return nanos;
+    }
+
+    /// The CPU time of the process in nanoseconds, with the threads that have ended.
+    public long cpuNanos() {
+        return CpuClock.nanos(pid);
+    }
+
+    /// The part of [#threadNanos()] for Java's compilers; empty for a process without Java.
+    public Map<String, Long> compilerNanos() {
+        Map<String, String> names = readOfEachThread("comm");
+        Map<String, Long> nanos = threadNanos();
+        nanos.keySet().removeIf(thread -> !names.getOrDefault(thread, "").contains("CompilerThre"));
         return nanos;
     }
 

@@ -19,8 +19,8 @@ import kv.api.service.ClientCall;
 /// The user `root` of a server. Used by one thread.
 public final class Users {
 
-    private static final String NAME = "root";
-    private static final String PASSWORD = "a password";
+    public static final String NAME = "root";
+    public static final String PASSWORD = "a password";
 
     private final AuthService service;
 

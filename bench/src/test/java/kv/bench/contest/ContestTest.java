@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,49 @@ class ContestTest {
         Path file = Files.writeString(directory.resolve("results"), "some other text\n");
         assertThrows(IOException.class, () -> run(trialReporting(Measure.IDLE_CPU, 1, 1, 1, 1)));
         assertEquals("some other text\n", Files.readString(file));
+    }
+
+    @Test
+    void theCallFurthestAboveItsTargetComesFirst() throws Exception {
+        run(callCosting("grpc/get", CallTarget.SERVER, 100, 20, 20, 100),
+                callCosting("gateway/get", CallTarget.GATEWAY, 100, 110, 110, 100),
+                callCosting("json/get", CallTarget.SERVER, 100, 70, 90, 100));
+        assertEquals(List.of(
+                "medians of a call peer kvd ratio from-to all CPU target",
+                "json/get 100 us 80 us 0.80 0.70-0.90 0.90 0.5 missed",
+                "gateway/get 100 us 110 us 1.10 1.10-1.10 1.05 1 missed",
+                "grpc/get 100 us 20 us 0.20 0.20-0.20 0.60 0.5 met",
+                "",
+                "ratios by target target met median worst",
+                "any other call at the server, CPU 0.5 1 of 2 0.50 0.80 json/get",
+                "gateway, CPU 1 0 of 1 1.10 1.10 gateway/get"), callTable());
+    }
+
+    @Test
+    void aReportTakesTheMediansOfSeveralRuns() throws Exception {
+        List<String> arguments = new ArrayList<>(List.of("--medians"));
+        for (int cost : List.of(10, 40, 90)) {
+            run(callCosting("grpc/get", CallTarget.SERVER, 100, cost, cost, 100));
+            arguments.add(Files.move(directory.resolve("results"), directory.resolve("run" + cost))
+                    .toString());
+        }
+        printed = new StringWriter();
+        assertEquals(0, new CommandLine(new ReportCommand()).setOut(new PrintWriter(printed))
+                .execute(arguments.toArray(String[]::new)));
+        assertEquals("grpc/get 100 us 40 us 0.40 0.10-0.90 0.70 0.5 met", callTable().get(1));
+    }
+
+    private static Contest.Trial callCosting(String call, CallTarget target, Integer... micros) {
+        Iterator<Integer> next = List.of(micros).iterator();
+        return turn -> {
+            int cost = next.next();
+            turn.read(call, target, cost, cost + 100);
+        };
+    }
+
+    private List<String> callTable() {
+        return printed.toString().strip().lines().dropWhile(line -> !line.startsWith("medians"))
+                .map(line -> line.replaceAll(" +", " ")).toList();
     }
 
     private static Contest.Trial trialReporting(Measure measure, Integer... values) {
