@@ -7,19 +7,21 @@ final class GoNumber {
 
     private static final int SMALLEST_PLAIN_EXPONENT = -4;
     private static final int LARGEST_PLAIN_EXPONENT = 5;
+    private static final double SMALLEST_SCIENTIFIC = 1e6;
 
     private GoNumber() {
     }
 
     static String format(double value) {
+        int whole = (int) value;
+        if (whole == value && Math.abs(value) < SMALLEST_SCIENTIFIC) {
+            return Integer.toString(whole);
+        }
         if (Double.isNaN(value)) {
             return "NaN";
         }
         if (Double.isInfinite(value)) {
             return value > 0 ? "+Inf" : "-Inf";
-        }
-        if (value == 0) {
-            return "0";
         }
         // Double.toString returns the fewest digits that identify the value, as Go does.
         BigDecimal digits = new BigDecimal(Double.toString(value)).stripTrailingZeros();

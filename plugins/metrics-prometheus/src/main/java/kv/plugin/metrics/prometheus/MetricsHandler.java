@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import kv.api.spi.http.HttpExchange;
 import kv.api.spi.http.HttpHandler;
@@ -27,6 +29,8 @@ final class MetricsHandler implements HttpHandler {
     private static final String PROXY_PATH = "/proxy/metrics";
     private static final String CONTENT_TYPE =
             "text/plain; version=0.0.4; charset=utf-8; escaping=underscores";
+    private static final Pattern GZIP = Pattern.compile("(gzip|\\*)( *; *q=(?!0(\\.0*)?$).*)?");
+    private static final int GZIP_BUFFER_BYTES = 16 * 1024;
 
     /// A scrape goes on when its client has left, so the number that wait is limited.
     private static final int MAX_SCRAPES = 256;
@@ -75,7 +79,7 @@ final class MetricsHandler implements HttpHandler {
     private void scrape(HttpExchange exchange) {
         turns.acquireUninterruptibly();
         try {
-            byte[] text = exposition.text().getBytes(StandardCharsets.UTF_8);
+            byte[] text = exposition.text();
             answered.increment();
             respond(exchange, text);
         } catch (RuntimeException e) {
@@ -105,7 +109,7 @@ final class MetricsHandler implements HttpHandler {
     private static boolean takesGzip(String accepted) {
         for (String part : accepted.split(",")) {
             String coding = part.strip();
-            if (coding.matches("(gzip|\\*)( *; *q=(?!0(\\.0*)?$).*)?")) {
+            if (GZIP.matcher(coding).matches()) {
                 return true;
             }
         }
@@ -114,12 +118,21 @@ final class MetricsHandler implements HttpHandler {
 
     private static byte[] compressed(byte[] text) {
         var out = new ByteArrayOutputStream(text.length / 4);
-        try (var gzip = new GZIPOutputStream(out)) {
+        try (var gzip = new FastGzip(out)) {
             gzip.write(text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return out.toByteArray();
+    }
+
+    /// The default level would take longer than the rest of a scrape.
+    private static final class FastGzip extends GZIPOutputStream {
+
+        FastGzip(ByteArrayOutputStream out) throws IOException {
+            super(out, GZIP_BUFFER_BYTES);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
     }
 
     private static void refuse(HttpExchange exchange, int status, String text) {

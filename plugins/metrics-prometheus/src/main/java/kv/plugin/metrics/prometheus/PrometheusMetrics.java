@@ -1,5 +1,6 @@
 package kv.plugin.metrics.prometheus;
 
+import io.prometheus.client.Collector;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.hotspot.BufferPoolsExports;
 import io.prometheus.client.hotspot.ClassLoadingExports;
@@ -25,20 +26,12 @@ final class PrometheusMetrics implements Metrics {
 
     PrometheusMetrics() {
         var library = new CollectorRegistry(true);
-        exportProcess(library);
+        List<Collector> process = List.of(new StandardExports(), new ProcessExports(),
+                new MemoryPoolsExports(), new BufferPoolsExports(), new GarbageCollectorExports(),
+                new ThreadExports(), new ClassLoadingExports(), new VersionInfoExports());
+        process.forEach(library::register);
         registry = new PrometheusRegistry(library);
-        handler = new MetricsHandler(new Exposition(library, registry::shownName), registry);
-    }
-
-    private static void exportProcess(CollectorRegistry library) {
-        library.register(new StandardExports());
-        library.register(new ProcessExports());
-        library.register(new MemoryPoolsExports());
-        library.register(new BufferPoolsExports());
-        library.register(new GarbageCollectorExports());
-        library.register(new ThreadExports());
-        library.register(new ClassLoadingExports());
-        library.register(new VersionInfoExports());
+        handler = new MetricsHandler(new Exposition(registry, process), registry);
     }
 
     @Override

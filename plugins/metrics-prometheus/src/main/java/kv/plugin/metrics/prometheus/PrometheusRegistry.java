@@ -3,10 +3,12 @@ package kv.plugin.metrics.prometheus;
 import io.prometheus.client.Collector;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.SimpleCollector;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import kv.api.spi.metrics.MetricRegistry;
@@ -15,18 +17,30 @@ import kv.api.spi.metrics.MetricRegistry;
 /// directly: one addition to a striped adder, without a lookup. Registration is guarded by this
 /// object's lock.
 ///
-/// The library appends `_total` to every counter's name, but some of etcd's counters do not have
-/// this suffix (`etcd_server_health_success`). The original names are kept for the output.
+/// A scrape reads the same series through a [Family], because the library would make lists of
+/// labels for each line. A family keeps its name as it was given: the library appends `_total` to
+/// every counter's name, but some of etcd's counters lack it (`etcd_server_health_success`).
 final class PrometheusRegistry implements MetricRegistry {
 
-    private static final String TOTAL = "_total";
-
     private final CollectorRegistry collectors;
-    private final Map<String, Family> families = new HashMap<>();
-    private final Map<String, String> shownNames = new HashMap<>();
+    private final Map<String, Collector> registered = new HashMap<>();
+    private final SortedMap<String, Family> families = new TreeMap<>();
+    /// The bounds of each histogram. Those of its first series hold for all.
+    private final Map<String, double[]> bounds = new HashMap<>();
 
-    /// All series of one metric name.
-    private record Family(Class<?> kind, List<String> labelNames, Collector collector) {
+    /// Reserves the name of a metric whose values are computed at each scrape.
+    private static final class SuppliedSeries extends Collector {
+
+        private final MetricFamilySamples description;
+
+        SuppliedSeries(String name, String help, Type type) {
+            description = new MetricFamilySamples(name, type, help, List.of());
+        }
+
+        @Override
+        public List<MetricFamilySamples> collect() {
+            return List.of(description);
+        }
     }
 
     PrometheusRegistry(CollectorRegistry collectors) {
@@ -34,63 +48,76 @@ final class PrometheusRegistry implements MetricRegistry {
     }
 
     @Override
-    public Counter counter(String name, String help, Map<String, String> labels) {
-        return child(name, labels, io.prometheus.client.Counter.class, () -> {
-            shownNames.put(stem(name), name);
-            return named(io.prometheus.client.Counter.build(), name, help, labels)
-                    .withoutExemplars().create();
-        })::inc;
+    public synchronized Counter counter(String name, String help, Map<String, String> labels) {
+        var series = child(labels, register(name, help, labels, Collector.Type.COUNTER,
+                io.prometheus.client.Counter.class,
+                () -> named(io.prometheus.client.Counter.build(), name, help, labels)
+                        .withoutExemplars().create()));
+        families.get(name).put(List.copyOf(labels.values()), series::get);
+        return series::inc;
     }
 
     @Override
-    public Gauge gauge(String name, String help, Map<String, String> labels) {
-        return child(name, labels, io.prometheus.client.Gauge.class,
-                () -> named(io.prometheus.client.Gauge.build(), name, help, labels).create())::set;
+    public synchronized Gauge gauge(String name, String help, Map<String, String> labels) {
+        var series = child(labels, register(name, help, labels, Collector.Type.GAUGE,
+                io.prometheus.client.Gauge.class,
+                () -> named(io.prometheus.client.Gauge.build(), name, help, labels).create()));
+        families.get(name).put(List.copyOf(labels.values()), series::get);
+        return series::set;
     }
 
     @Override
-    public Histogram histogram(
+    public synchronized Histogram histogram(
             String name, String help, Map<String, String> labels, double... buckets) {
-        return child(name, labels, io.prometheus.client.Histogram.class,
+        var series = child(labels, register(name, help, labels, Collector.Type.HISTOGRAM,
+                io.prometheus.client.Histogram.class,
                 () -> named(io.prometheus.client.Histogram.build(), name, help, labels)
-                        .buckets(buckets).withoutExemplars().create())::observe;
+                        .buckets(buckets).withoutExemplars().create()));
+        families.get(name).put(List.copyOf(labels.values()),
+                bounds.computeIfAbsent(name, first -> withoutInfinity(buckets)), series);
+        return series::observe;
+    }
+
+    private static double[] withoutInfinity(double[] buckets) {
+        boolean infinite = buckets[buckets.length - 1] == Double.POSITIVE_INFINITY;
+        return Arrays.copyOf(buckets, buckets.length - (infinite ? 1 : 0));
     }
 
     @Override
     public void gauge(
             String name, String help, Map<String, String> labels, DoubleSupplier value) {
-        supplied(name, labels, () -> new SuppliedSeries(name, help, Collector.Type.GAUGE))
-                .add(labels, value);
+        supply(name, help, labels, Collector.Type.GAUGE, value);
     }
 
     @Override
-    public synchronized void counter(
+    public void counter(
             String name, String help, Map<String, String> labels, DoubleSupplier value) {
-        shownNames.put(stem(name), name);
-        supplied(name, labels, () -> new SuppliedSeries(name, help, Collector.Type.COUNTER))
-                .add(labels, value);
+        supply(name, help, labels, Collector.Type.COUNTER, value);
+    }
+
+    private synchronized void supply(String name, String help, Map<String, String> labels,
+            Collector.Type type, DoubleSupplier value) {
+        register(name, help, labels, type, SuppliedSeries.class,
+                () -> new SuppliedSeries(name, help, type));
+        families.get(name).put(List.copyOf(labels.values()), value);
     }
 
     @Override
     public synchronized void remove(String name, Map<String, String> labels) {
         Family family = families.get(name);
-        if (family == null) {
+        if (family == null || !labels.keySet().containsAll(family.labelNames())) {
             return;
         }
-        if (family.collector instanceof SimpleCollector<?> series) {
-            series.remove(family.labelNames.stream().map(labels::get).toArray(String[]::new));
-        } else if (family.collector instanceof SuppliedSeries series) {
-            series.remove(labels);
+        List<String> values = family.labelNames().stream().map(labels::get).toList();
+        family.remove(values);
+        if (registered.get(name) instanceof SimpleCollector<?> series) {
+            series.remove(values.toArray(String[]::new));
         }
     }
 
-    /// The original name of a counter; empty if it was not registered here.
-    synchronized Optional<String> shownName(String libraryName) {
-        return Optional.ofNullable(shownNames.get(libraryName));
-    }
-
-    private static String stem(String name) {
-        return name.endsWith(TOTAL) ? name.substring(0, name.length() - TOTAL.length()) : name;
+    /// A copy of the families, by name.
+    synchronized SortedMap<String, Family> families() {
+        return new TreeMap<>(families);
     }
 
     private static <B extends SimpleCollector.Builder<B, ?>> B named(
@@ -98,32 +125,27 @@ final class PrometheusRegistry implements MetricRegistry {
         return builder.name(name).help(help).labelNames(labels.keySet().toArray(String[]::new));
     }
 
-    private <C, K extends SimpleCollector<C>> C child(
-            String name, Map<String, String> labels, Class<K> kind, Supplier<K> maker) {
-        String[] values = labels.values().toArray(String[]::new);
-        return family(name, labels, kind, maker).labels(values);
+    private static <C> C child(Map<String, String> labels, SimpleCollector<C> collector) {
+        return collector.labels(labels.values().toArray(String[]::new));
     }
 
-    private SuppliedSeries supplied(
-            String name, Map<String, String> labels, Supplier<SuppliedSeries> maker) {
-        return family(name, labels, SuppliedSeries.class, maker);
-    }
-
-    private synchronized <T extends Collector> T family(
-            String name, Map<String, String> labels, Class<T> kind, Supplier<T> maker) {
+    /// Returns the library's collector for a name. The first call makes it, and the family.
+    private <T extends Collector> T register(String name, String help, Map<String, String> labels,
+            Collector.Type type, Class<T> kind, Supplier<T> maker) {
         List<String> labelNames = List.copyOf(labels.keySet());
-        Family family = families.get(name);
-        if (family == null) {
-            T collector = maker.get();
+        Collector collector = registered.get(name);
+        if (collector == null) {
+            collector = maker.get();
             collectors.register(collector);
-            families.put(name, new Family(kind, labelNames, collector));
-            return collector;
+            registered.put(name, collector);
+            families.put(name, new Family(name, help, type, labelNames));
         }
-        if (family.kind != kind || !family.labelNames.equals(labelNames)) {
+        List<String> knownNames = families.get(name).labelNames();
+        if (!kind.isInstance(collector) || !knownNames.equals(labelNames)) {
             throw new IllegalArgumentException("metric " + name + " is registered as "
-                    + family.kind.getSimpleName() + family.labelNames + ", requested as "
+                    + collector.getClass().getSimpleName() + knownNames + ", requested as "
                     + kind.getSimpleName() + labelNames);
         }
-        return kind.cast(family.collector);
+        return kind.cast(collector);
     }
 }

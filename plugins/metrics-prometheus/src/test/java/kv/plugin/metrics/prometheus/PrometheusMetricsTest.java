@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.prometheus.client.Collector;
 import io.prometheus.client.CollectorRegistry;
+import io.prometheus.client.CounterMetricFamily;
+import io.prometheus.client.SummaryMetricFamily;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +23,11 @@ class PrometheusMetricsTest {
 
     private final CollectorRegistry library = new CollectorRegistry(true);
     private final PrometheusRegistry registry = new PrometheusRegistry(library);
-    private final Exposition exposition = new Exposition(library, registry::shownName);
+    private final Exposition exposition = new Exposition(registry, List.of());
+
+    private String text() {
+        return new String(exposition.text(), StandardCharsets.UTF_8);
+    }
 
     @Nested
     class Text {
@@ -35,7 +43,7 @@ class PrometheusMetricsTest {
                     # HELP b_success Without.
                     # TYPE b_success counter
                     b_success 1
-                    """, exposition.text());
+                    """, text());
         }
 
         @Test
@@ -45,13 +53,13 @@ class PrometheusMetricsTest {
                     # HELP written_total Bytes.
                     # TYPE written_total gauge
                     written_total 1.048576e+06
-                    """, exposition.text());
+                    """, text());
         }
 
         @Test
         void showsABoundCounterBeforeItsFirstUse() {
             registry.counter("a_total", "A.", Map.of("code", "200"));
-            assertTrue(exposition.text().endsWith("a_total{code=\"200\"} 0\n"));
+            assertTrue(text().endsWith("a_total{code=\"200\"} 0\n"));
         }
 
         @Test
@@ -66,7 +74,7 @@ class PrometheusMetricsTest {
                     h_bucket{le="+Inf"} 1
                     h_count 1
                     h_sum 0.5
-                    """, exposition.text());
+                    """, text());
         }
 
         @Test
@@ -75,7 +83,7 @@ class PrometheusMetricsTest {
             registry.gauge("a", "A.", Map.of("l", "2")).set(1);
             registry.gauge("a", "A.", Map.of("l", "1")).set(1);
             assertEquals(List.of("a{l=\"1\"} 1", "a{l=\"2\"} 1", "z 1"),
-                    exposition.text().lines().filter(line -> !line.startsWith("#")).toList());
+                    text().lines().filter(line -> !line.startsWith("#")).toList());
         }
 
         @Test
@@ -85,7 +93,58 @@ class PrometheusMetricsTest {
                     # HELP a x\\\\y\\n"z"
                     # TYPE a gauge
                     a{l="x\\\\y\\n\\"z\\""} 1
-                    """, exposition.text());
+                    """, text());
+        }
+
+        @Test
+        void followsChangesBetweenScrapes() {
+            var histogram = registry.histogram("h", "H.", Map.of("l", "é"), 1);
+            registry.counter("c", "C.", Map.of("l", "old")).increment();
+            registry.gauge("g", "G.", Map.of("l", "old"), () -> 1);
+            assertTrue(text().contains("\nh_count{l=\"é\"} 0\n"));
+            histogram.observe(2);
+            registry.remove("c", Map.of("l", "old"));
+            registry.remove("g", Map.of("l", "old"));
+            registry.counter("c", "C.", Map.of("l", "new")).add(3);
+            assertEquals("""
+                    # HELP c C.
+                    # TYPE c counter
+                    c{l="new"} 3
+                    # HELP h H.
+                    # TYPE h histogram
+                    h_bucket{l="é",le="1"} 0
+                    h_bucket{l="é",le="+Inf"} 1
+                    h_count{l="é"} 1
+                    h_sum{l="é"} 2
+                    """, text());
+        }
+
+        @Test
+        void sortsTheSamplesOfCollectorsAmongTheOthers() {
+            registry.gauge("b", "B.", Map.of()).set(1);
+            var collector = new Collector() {
+                @Override
+                public List<MetricFamilySamples> collect() {
+                    return List.of(new SummaryMetricFamily("c", "C.", List.of("l"))
+                                    .addMetric(List.of("y"), 3, 4).addMetric(List.of("x"), 1, 2),
+                            new CounterMetricFamily("a_total", "A.", 5));
+                }
+            };
+            assertEquals("""
+                    # HELP a_total A.
+                    # TYPE a_total counter
+                    a_total 5
+                    # HELP b B.
+                    # TYPE b gauge
+                    b 1
+                    # HELP c C.
+                    # TYPE c summary
+                    c_count{l="x"} 1
+                    c_sum{l="x"} 2
+                    c_count{l="y"} 3
+                    c_sum{l="y"} 4
+                    """, new String(new Exposition(registry, List.of(collector)).text(),
+                    StandardCharsets.UTF_8));
         }
 
         @Test
@@ -94,8 +153,8 @@ class PrometheusMetricsTest {
             registry.gauge("g", "G.", Map.of(), () -> value[0]);
             registry.counter("c_total", "C.", Map.of("l", "x"), () -> value[0] * 2);
             value[0] = 3;
-            assertTrue(exposition.text().contains("\ng 3\n"));
-            assertTrue(exposition.text().contains("\nc_total{l=\"x\"} 6\n"));
+            assertTrue(text().contains("\ng 3\n"));
+            assertTrue(text().contains("\nc_total{l=\"x\"} 6\n"));
         }
     }
 
@@ -106,7 +165,7 @@ class PrometheusMetricsTest {
         void returnsTheSameSeriesForEqualLabels() {
             registry.counter("a_total", "A.", Map.of("l", "1")).increment();
             registry.counter("a_total", "A.", Map.of("l", "1")).increment();
-            assertTrue(exposition.text().endsWith("a_total{l=\"1\"} 2\n"));
+            assertTrue(text().endsWith("a_total{l=\"1\"} 2\n"));
         }
 
         @Test
