@@ -1,6 +1,5 @@
 package kv.member;
 
-import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +14,6 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.events.EventKind;
 import kv.api.pb.etcdserverpb.AlarmMember;
-import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.api.service.Services;
@@ -368,8 +366,8 @@ public final class ThreadedMember implements RunningMember {
             return CompletableFuture.failedFuture(failure.join());
         }
         CompletableFuture<Void> answered = new CompletableFuture<>();
-        Runnable read = () -> services.context().pool().run(
-                () -> readOneKey(answered), answered::completeExceptionally);
+        var probe = new ReadProbe(state.store()::view, services.context().pool(), readThreads);
+        Runnable read = () -> probe.run(answered);
         if (serializable) {
             read.run();
         } else {
@@ -392,12 +390,6 @@ public final class ThreadedMember implements RunningMember {
     @Override
     public boolean isApplyingSnapshot() {
         return loops.install().applying();
-    }
-
-    private void readOneKey(CompletableFuture<Void> answered) {
-        state.store().view().range(RangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("a")).setLimit(1).build());
-        answered.complete(null);
     }
 
     @Override

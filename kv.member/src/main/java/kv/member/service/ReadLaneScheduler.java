@@ -56,6 +56,10 @@ public final class ReadLaneScheduler {
         }
     }
 
+    synchronized boolean hasFreeThread() {
+        return !closed && runningClients.size() < threadCount;
+    }
+
     private synchronized boolean tryStartOrEnqueue(ReadLane.Task task) {
         String client = task.client();
         int limit = waiting.size(client) < LIGHT_CLIENT_TASK_COUNT ? 2 * maxWaiting : maxWaiting;

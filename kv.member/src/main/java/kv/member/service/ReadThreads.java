@@ -63,6 +63,11 @@ public final class ReadThreads implements Executor, AutoCloseable {
         }
     }
 
+    /// Whether a task in this lane would start at once.
+    public boolean hasFreeThread(ReadLane lane) {
+        return lanes.get(lane).hasFreeThread();
+    }
+
     private void guard(Runnable task) {
         try {
             task.run();

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -34,6 +35,9 @@ public final class CheckHandler implements HttpHandler {
     private final SortedMap<String, Supplier<CompletableFuture<Void>>> checks;
     private final Optional<DataReadiness> data;
     private final MetricRegistry metrics;
+    /// What counts a result, by the name of its check.
+    private final Map<String, Runnable> successes = new ConcurrentHashMap<>();
+    private final Map<String, Runnable> failures = new ConcurrentHashMap<>();
 
     private CheckHandler(
             String path, SortedMap<String, Supplier<CompletableFuture<Void>>> checks,
@@ -170,13 +174,23 @@ public final class CheckHandler implements HttpHandler {
 
     /// Counts a check. Its series is registered at the first check, as in etcd.
     private void count(String name, boolean success) {
+        (success ? successes : failures)
+                .computeIfAbsent(name, first -> register(name, success)).run();
+    }
+
+    /// Returns the action that counts one result of a check.
+    private Runnable register(String name, boolean success) {
         Map<String, String> labels = new LinkedHashMap<>();
         labels.put("type", path);
         labels.put("name", name);
-        metrics.gauge("etcd_server_healthcheck", "The result of each kind of healthcheck.", labels)
-                .set(success ? 1 : 0);
+        MetricRegistry.Gauge last = metrics.gauge(
+                "etcd_server_healthcheck", "The result of each kind of healthcheck.", labels);
         labels.put("status", success ? "success" : "error");
-        metrics.counter("etcd_server_healthchecks_total", "The total number of each kind of "
-                + "healthcheck.", labels).increment();
+        MetricRegistry.Counter total = metrics.counter("etcd_server_healthchecks_total",
+                "The total number of each kind of healthcheck.", labels);
+        return () -> {
+            last.set(success ? 1 : 0);
+            total.increment();
+        };
     }
 }
