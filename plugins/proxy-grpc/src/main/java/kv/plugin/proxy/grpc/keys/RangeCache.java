@@ -3,7 +3,14 @@ package kv.plugin.proxy.grpc.keys;
 import com.google.common.base.Ticker;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.RemovalCause;
+import com.google.common.cache.RemovalNotification;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.protobuf.ByteString;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -22,11 +29,15 @@ public final class RangeCache {
     private static final int MAX_ENTRIES = 2_048;
     private static final int MAX_BYTES = 64 << 20;
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
+    private static final ByteString RANGES = ByteString.EMPTY;
 
     private final MetricRegistry.Gauge hits;
     private final MetricRegistry.Gauge misses;
     private final MetricRegistry.Gauge size;
     private final Cache<Question, RangeResponse> answers;
+    /// The questions in `answers`, so that a write of one key need not look at all of them.
+    /// Questions about ranges are under [#RANGES]. Guarded by this object's lock.
+    private final SetMultimap<ByteString, Question> byKey = HashMultimap.create();
 
     /// The key of a cached response: the request, which is serializable, and the client's
     /// permissions.
@@ -34,6 +45,10 @@ public final class RangeCache {
 
         KeyRange range() {
             return new KeyRange(request.getKey(), request.getRangeEnd());
+        }
+
+        ByteString indexKey() {
+            return request.getRangeEnd().isEmpty() ? request.getKey() : RANGES;
         }
     }
 
@@ -51,13 +66,20 @@ public final class RangeCache {
                 .weigher((Question question, RangeResponse response) -> Math.max(
                         question.request().getSerializedSize() + response.getSerializedSize(),
                         MAX_BYTES / MAX_ENTRIES))
-                .build();
+                .removalListener(this::onRemoval).build();
         hits = metrics.gauge("etcd_grpc_proxy_cache_hits_total",
                 "Total number of cache hits", Map.of());
         misses = metrics.gauge("etcd_grpc_proxy_cache_misses_total",
                 "Total number of cache misses", Map.of());
         size = metrics.gauge("etcd_grpc_proxy_cache_keys_total",
                 "Total number of keys/ranges cached", Map.of());
+    }
+
+    /// Called by the thread that has changed the cache, which holds the lock.
+    private void onRemoval(RemovalNotification<Question, RangeResponse> removal) {
+        if (removal.getCause() != RemovalCause.REPLACED) {
+            byKey.remove(removal.getKey().indexKey(), removal.getKey());
+        }
     }
 
     private static Question question(Caller caller, RangeRequest request) {
@@ -73,13 +95,27 @@ public final class RangeCache {
     }
 
     synchronized void add(Caller caller, RangeRequest request, RangeResponse response) {
-        answers.put(question(caller, request), response);
+        Question question = question(caller, request);
+        answers.put(question, response);
+        if (answers.asMap().containsKey(question)) { // a response can exceed the whole cache
+            byKey.put(question.indexKey(), question);
+        }
         size.set(answers.size());
     }
 
     /// Removes the responses to all reads that contain keys which a write may have changed.
     synchronized void forget(KeyRange changed) {
-        answers.asMap().keySet().removeIf(question -> question.range().overlaps(changed));
+        answers.cleanUp();
+        List<Question> candidates = new ArrayList<>(
+                changed.end().isEmpty() ? byKey.get(changed.key()) : byKey.values());
+        if (changed.end().isEmpty()) {
+            candidates.addAll(byKey.get(RANGES));
+        }
+        for (Question question : candidates) {
+            if (question.range().overlaps(changed)) {
+                answers.invalidate(question);
+            }
+        }
         size.set(answers.size());
     }
 }
