@@ -36,7 +36,7 @@ module kv.transport {
     exports kv.transport.http to kv.daemon, kv.server, kv.plugin.protocol.http2;
     exports kv.transport.peer to kv.daemon, kv.member, kv.server;
     exports kv.transport.peer.client to kv.daemon, kv.member, kv.server, kv.plugin.auth.oidc,
-            kv.plugin.protocol.grpc, kv.plugin.transport.memory;
+            kv.plugin.protocol.grpc, kv.plugin.proxy.tcp, kv.plugin.transport.memory;
     exports kv.transport.peer.link to kv.server;
     exports kv.transport.tls to kv.daemon, kv.member, kv.server, kv.plugin.auth.oidc,
             kv.plugin.protocol.grpc, kv.plugin.protocol.http2;

@@ -7,6 +7,10 @@ module kv.plugin.proxy.tcp {
     requires jdk.net;
     requires kv.api;
     requires kv.net;
+    requires kv.transport;
+    requires io.netty.common;
+    requires io.netty.transport.classes.epoll;
+    requires io.netty.transport.unix.common;
 
     // The server finds the program through ServiceLoader when the first argument is `gateway`.
     provides kv.api.spi.program.ProgramProvider

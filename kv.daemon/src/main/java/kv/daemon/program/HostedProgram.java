@@ -21,6 +21,7 @@ import kv.api.spi.program.ProgramPort;
 import kv.api.spi.program.ProgramRefusal;
 import kv.api.spi.program.RemotePort;
 import kv.api.spi.program.ServiceRecord;
+import kv.api.spi.transport.TransportProvider;
 import kv.member.config.Discovery;
 import kv.member.log.Log;
 import kv.member.log.Logging;
@@ -91,6 +92,11 @@ final class HostedProgram implements ProgramHost, AutoCloseable {
         EventLoops open = loops();
         return Optional.of(timeout -> new BlockingConnection(
                 new Dialer(open, Math.toIntExact(timeout.toMillis())).over(transports), plain));
+    }
+
+    @Override
+    public Optional<TransportProvider> transport(String scheme) {
+        return plugins.catalog().byScheme().find(scheme).map(TransportProvider.class::cast);
     }
 
     @Override

@@ -38,7 +38,7 @@ class ModuleGraphTest {
             "io.grpc", Set.of("kv.plugin.protocol.grpc"),
             "io.netty", Set.of(
                     "kv.transport", "kv.plugin.protocol.grpc", "kv.plugin.protocol.http2",
-                    "kv.plugin.transport.memory"),
+                    "kv.plugin.proxy.tcp", "kv.plugin.transport.memory"),
             "simpleclient", Set.of("kv.plugin.metrics.prometheus"),
             "rocksdbjni", Set.of("kv.plugin.storage.rocksdb"),
             "com.google.crypto.tink", Set.of("kv.server"),
@@ -158,7 +158,7 @@ class ModuleGraphTest {
         }
         boolean channels = module.startsWith("kv.plugin.protocol.")
                 || module.startsWith("kv.plugin.transport.")
-                || module.startsWith("kv.plugin.auth.");
+                || module.startsWith("kv.plugin.auth.") || module.equals("kv.plugin.proxy.tcp");
         return channels ? Set.of("kv.api", "kv.net", "kv.transport") : Set.of("kv.api", "kv.net");
     }
 

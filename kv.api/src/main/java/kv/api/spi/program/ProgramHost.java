@@ -13,6 +13,7 @@ import kv.api.spi.client.ClientSession;
 import kv.api.spi.client.ClientTls;
 import kv.api.spi.http.HttpHandler;
 import kv.api.spi.metrics.Metrics;
+import kv.api.spi.transport.TransportProvider;
 
 /// What kvd offers to a program. Any thread.
 public interface ProgramHost {
@@ -42,6 +43,13 @@ public interface ProgramHost {
     ///
     /// @return empty if no transport has the scheme
     default Optional<RemotePort> remote(URI url) {
+        return Optional.empty();
+    }
+
+    /// The transport for a URL's scheme, for a program that has event loops of its own.
+    ///
+    /// @return empty if no transport has the scheme
+    default Optional<TransportProvider> transport(String scheme) {
         return Optional.empty();
     }
 

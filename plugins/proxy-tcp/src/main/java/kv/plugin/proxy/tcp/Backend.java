@@ -1,19 +1,20 @@
 package kv.plugin.proxy.tcp;
 
-import java.io.IOException;
-import java.time.Duration;
-import kv.api.spi.program.RemotePort;
-import kv.api.spi.program.RemotePort.Connection;
+import io.netty.channel.Channel;
+import java.net.URI;
+import java.util.concurrent.CompletableFuture;
+import kv.api.spi.program.ProgramRefusal;
 import kv.net.HostPort;
-import kv.net.dns.Resolver;
+import kv.net.Url;
+import kv.transport.netty.Transports;
+import kv.transport.peer.client.Dialer;
 
 /// One endpoint to which connections are forwarded. Any thread.
 final class Backend {
 
-    private static final Duration CONNECT = Duration.ofSeconds(5);
-
     private final String address;
-    private final RemotePort port;
+    private final URI url;
+    private final Transports transports;
     private final int priority;
     private final int weight;
     private volatile boolean active = true;
@@ -22,16 +23,25 @@ final class Backend {
     /// @param weight share of the connections, relative to other endpoints with the same priority;
     ///     0 if it has none
     Backend(HostPort address, int priority, int weight) {
-        this(address.toString(), timeout -> TcpConnection.of(Resolver.SYSTEM.connect(
-                address, Math.toIntExact(timeout.toMillis()))), priority, weight);
+        this(address.toString(), url(address), Transports.SOCKETS, priority, weight);
     }
 
     /// @param address `host:port`, or the URL of another transport
-    Backend(String address, RemotePort port, int priority, int weight) {
+    /// @param url has a scheme without TLS, because the bytes must arrive as they are
+    Backend(String address, URI url, Transports transports, int priority, int weight) {
         this.address = address;
-        this.port = port;
+        this.url = url;
+        this.transports = transports;
         this.priority = priority;
         this.weight = weight;
+    }
+
+    private static URI url(HostPort address) {
+        try {
+            return Url.parse("http://" + address.toString().replace("%", "%25")).toUri();
+        } catch (IllegalArgumentException _) {
+            throw new ProgramRefusal("failed to resolve endpoint host: " + address.host());
+        }
     }
 
     String address() {
@@ -53,15 +63,17 @@ final class Backend {
 
     /// Connects to the first address of the host that responds. The result determines [#active()].
     ///
-    /// @throws IOException if no address responds
-    Connection connect() throws IOException {
-        try {
-            Connection connection = port.connect(CONNECT);
-            active = true;
-            return connection;
-        } catch (IOException e) {
-            active = false;
-            throw e;
-        }
+    /// @return completes on the dialer's event loop; may fail on any thread
+    CompletableFuture<Channel> connect(Dialer dialer) {
+        var connected = new CompletableFuture<Channel>();
+        dialer.over(transports).dial(url).whenComplete((channel, failure) -> {
+            active = failure == null;
+            if (failure == null) {
+                connected.complete(channel);
+            } else {
+                connected.completeExceptionally(failure);
+            }
+        });
+        return connected;
     }
 }

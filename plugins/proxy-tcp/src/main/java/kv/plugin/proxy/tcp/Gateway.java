@@ -1,156 +1,135 @@
 package kv.plugin.proxy.tcp;
 
-import java.io.Closeable;
+import io.netty.channel.Channel;
 import java.io.IOException;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import kv.api.process.OpenFileLimit;
 import kv.api.spi.program.ProgramLog;
-import kv.api.spi.program.RemotePort.Connection;
 import kv.net.HostPort;
-import kv.net.RefusalLog;
+import kv.transport.netty.EventLoops;
 
-/// Accepts connections and copies their bytes to an endpoint and back. One virtual thread accepts
-/// connections, and each connection has two more. An endpoint that cannot be connected gets no
-/// connections until a later attempt succeeds.
+/// Connects each client to an endpoint, on the [lanes][Lane] in turn. An endpoint that cannot be
+/// connected gets no connections until a later attempt succeeds.
 final class Gateway implements AutoCloseable {
 
-    private static final long ACCEPT_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
-    /// The descriptors for Java itself, name lookups and the attempts at inactive endpoints.
+    /// The descriptors for Java itself, the lanes, name lookups and the attempts at inactive
+    /// endpoints.
     private static final int OWN_FILES = 64;
-    /// A tunnel has two buffers and two threads, about 40 KB together.
-    private static final long HEAP_BYTES_PER_CLIENT = 64 << 10;
+    /// A client may have a full buffer for each direction, and the objects of two connections.
+    private static final long BYTES_PER_CLIENT = 4 * Relay.READ_BYTES;
+    private static final int MAX_LANES = 4;
 
-    private final ServerSocket listener;
+    private final List<Lane> lanes;
+    private final Acceptor acceptor;
     private final Backends backends;
     private final Duration retryDelay;
     private final ProgramLog log;
-    /// A client takes two descriptors. Without the second, a healthy endpoint would be deactivated.
-    private final Semaphore room = new Semaphore(Math.clamp(
-            Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_CLIENT,
-            1, Math.max(1, (OpenFileLimit.ofProcess().limit() - OWN_FILES) / 2)));
-    private final RefusalLog repeats = new RefusalLog(System.getLogger(Gateway.class.getName()));
-    private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService retries = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("kvd-gateway-retry").factory());
+    /// Confined to the acceptor's loop.
+    private int turn;
 
-    /// @param listener a bound socket, which [#close()] closes
+    /// Creates a gateway whose limits follow those of the process.
+    ///
     /// @param retryDelay time between the attempts to connect to an inactive endpoint
-    Gateway(ServerSocket listener, Backends backends, Duration retryDelay, ProgramLog log) {
-        this.listener = listener;
+    static Gateway of(Backends backends, Duration retryDelay, ProgramLog log) {
+        // Java allows as much memory for buffers as for the heap.
+        long memory = Runtime.getRuntime().maxMemory();
+        int count = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MAX_LANES);
+        List<Lane> lanes = Stream.generate(
+                        () -> new Lane(EventLoops.openOne("kvd-gateway"), memory / 2 / count))
+                .limit(count).toList();
+        // A client takes two descriptors. Without the second, a healthy endpoint would be
+        // deactivated.
+        int room = Math.clamp(memory / BYTES_PER_CLIENT,
+                1, Math.max(1, (OpenFileLimit.ofProcess().limit() - OWN_FILES) / 2));
+        return new Gateway(lanes, room, backends, retryDelay, log);
+    }
+
+    /// @param room the most clients at a time
+    Gateway(List<Lane> lanes, int room, Backends backends, Duration retryDelay, ProgramLog log) {
+        this.lanes = lanes;
         this.backends = backends;
         this.retryDelay = retryDelay;
         this.log = log;
+        acceptor = new Acceptor(lanes.getFirst().loops(), room, this::onClient, log);
     }
 
     /// Begins to accept connections.
-    void start() {
-        log.info("ready to proxy client requests", "address", new HostPort(
-                        listener.getInetAddress().getHostAddress(), listener.getLocalPort()),
+    ///
+    /// @return the port
+    /// @throws IOException if the address cannot be bound
+    int start(InetSocketAddress address) throws IOException {
+        int port = acceptor.listen(address);
+        log.info("ready to proxy client requests",
+                "address", new HostPort(address.getAddress().getHostAddress(), port),
                 "endpoints", backends.all().stream().map(Backend::address).toList());
-        Thread.ofPlatform().name("kvd-gateway").start(this::accept);
-        retries.scheduleWithFixedDelay(this::retryInactive,
+        lanes.getFirst().loop().scheduleWithFixedDelay(this::retryInactive,
                 retryDelay.toNanos(), retryDelay.toNanos(), TimeUnit.NANOSECONDS);
+        return port;
     }
 
-    private void accept() {
-        while (!listener.isClosed()) {
-            awaitRoom();
-            try {
-                Socket client = listener.accept();
-                Thread.startVirtualThread(() -> serve(client));
-            } catch (IOException e) {
-                room.release();
-                if (!listener.isClosed()) {
-                    log.warn("cannot accept a connection", "error", e);
-                    LockSupport.parkNanos(ACCEPT_RETRY_NS); // usually the process has no descriptor
-                }
+    private void onClient(Channel client) {
+        turn = (turn + 1) % lanes.size();
+        Lane lane = lanes.get(turn);
+        Relay requests = lane.relay(client);
+        lane.loop().register(client).addListener(registered -> {
+            if (registered.isSuccess()) {
+                lane.loops().closeAtStop(client);
+                connect(lane, client, requests);
+            } else {
+                acceptor.onClientEnd();
             }
-        }
+        });
     }
 
-    private void awaitRoom() {
-        String full = "the gateway is full, so new connections wait";
-        if (room.availablePermits() == 0 && repeats.isNew(full)) {
-            log.warn(full, "next-step",
-                    "find the client that holds them, or raise the limit for open files or memory");
+    /// Joins a client with an active endpoint, or closes it if there is none.
+    private void connect(Lane lane, Channel client, Relay requests) {
+        Optional<Backend> next = client.isOpen() ? backends.next() : Optional.empty();
+        if (next.isEmpty()) {
+            client.close();
+            acceptor.onClientEnd();
+            return;
         }
-        room.acquireUninterruptibly();
-    }
-
-    private void serve(Socket client) {
-        open.add(client);
-        try (client; Connection server = connect().orElse(null)) {
-            if (server != null) {
-                tunnel(client, server);
+        next.get().connect(lane.dialer()).whenComplete((server, failure) -> {
+            if (failure == null) {
+                client.closeFuture().addListener(
+                        _ -> server.closeFuture().addListener(_ -> acceptor.onClientEnd()));
+                requests.join(lane.relay(server));
+            } else {
+                log.warn("deactivated endpoint", "address", next.get().address(),
+                        "interval", retryDelay, "error", failure);
+                lane.loop().execute(() -> connect(lane, client, requests));
             }
-        } catch (IOException e) {
-            // One side has closed the connection. The code below closes the other side too.
-        } finally {
-            open.remove(client);
-            room.release();
-        }
+        });
     }
 
-    private void tunnel(Socket client, Connection server) throws IOException {
-        open.add(server);
-        try {
-            if (!listener.isClosed()) { // otherwise #close() may not have seen these sockets
-                new Tunnel(TcpConnection.of(client), server).run();
-            }
-        } finally {
-            open.remove(server);
-        }
-    }
-
-    /// Connects to an active endpoint; empty if there is none.
-    private Optional<Connection> connect() {
-        for (Optional<Backend> next = backends.next(); next.isPresent(); next = backends.next()) {
-            Backend backend = next.get();
-            try {
-                return Optional.of(backend.connect());
-            } catch (IOException e) {
-                log.warn("deactivated endpoint", "address", backend.address(),
-                        "interval", retryDelay, "error", e);
-            }
-        }
-        return Optional.empty();
-    }
-
-    /// Tries all inactive endpoints once. Each has its own thread, because an attempt may take
-    /// seconds.
+    /// Tries all inactive endpoints once. Any thread.
     void retryInactive() {
-        backends.all().stream().filter(backend -> !backend.active())
-                .forEach(backend -> Thread.startVirtualThread(() -> retry(backend)));
+        backends.all().stream().filter(backend -> !backend.active()).forEach(this::retry);
     }
 
     private void retry(Backend backend) {
-        try {
-            backend.connect().close();
-            log.info("activated", "address", backend.address());
-        } catch (IOException e) {
-            log.warn("failed to activate endpoint (stay inactive for another interval)",
-                    "address", backend.address(), "interval", retryDelay, "error", e);
-        }
+        backend.connect(lanes.getFirst().dialer()).whenComplete((server, failure) -> {
+            if (failure == null) {
+                server.close();
+                log.info("activated", "address", backend.address());
+            } else {
+                log.warn("failed to activate endpoint (stay inactive for another interval)",
+                        "address", backend.address(), "interval", retryDelay, "error", failure);
+            }
+        });
     }
 
     /// Releases the address and closes all connections.
     @Override
     public void close() throws IOException {
-        listener.close();
-        retries.shutdownNow();
-        for (Closeable connection : open) {
-            connection.close();
+        acceptor.close();
+        for (Lane lane : lanes.reversed()) { // the others report to the acceptor on the first
+            lane.close();
         }
     }
 }

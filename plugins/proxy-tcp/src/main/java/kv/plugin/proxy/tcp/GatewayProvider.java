@@ -1,10 +1,9 @@
 package kv.plugin.proxy.tcp;
 
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,11 +19,11 @@ import kv.api.spi.program.ProgramRefusal;
 import kv.net.HostPort;
 import kv.net.Url;
 import kv.net.dns.Resolver;
+import kv.transport.netty.Transports;
 
 /// The program `kvd gateway start`, with the same flags and error texts as in etcd. Stateless.
 public final class GatewayProvider implements ProgramProvider {
 
-    private static final int BACKLOG = 1024;
     private static final Duration STANDARD_RETRY = Duration.ofMinutes(5);
 
     private static final List<ProgramFlag> FLAGS = List.of(
@@ -75,8 +74,8 @@ public final class GatewayProvider implements ProgramProvider {
         if (backends.isEmpty()) {
             throw new ProgramRefusal("no endpoints found");
         }
-        host.add(new Gateway(bind(listen), new Backends(backends, new SplittableRandom()),
-                retry.isZero() ? STANDARD_RETRY : retry, host.log(Gateway.class))).start();
+        start(host.add(Gateway.of(new Backends(backends, new SplittableRandom()),
+                retry.isZero() ? STANDARD_RETRY : retry, host.log(Gateway.class))), listen);
     }
 
     private static List<Backend> discovered(ProgramFlags flags, ProgramHost host) {
@@ -97,11 +96,15 @@ public final class GatewayProvider implements ProgramProvider {
         return url(endpoint)
                 // etcd's gateway takes unix://host:port for an address of TCP.
                 .filter(url -> !url.isTcp() && !(url.isUnix() && address.isPresent()))
-                .flatMap(url -> host.remote(url.toUri()))
-                .map(port -> new Backend(endpoint, port, 0, 0))
+                .flatMap(url -> host.transport(url.plainScheme()).map(transport -> new Backend(
+                        endpoint, withoutTls(url), Transports.of(List.of(transport)), 0, 0)))
                 .or(() -> address.map(tcp -> new Backend(tcp, 0, 0)))
                 .orElseThrow(
                         () -> new ProgramRefusal("error parsing endpoint \"" + endpoint + "\""));
+    }
+
+    private static URI withoutTls(Url url) {
+        return URI.create(url.plainScheme() + ":" + url.toUri().getRawSchemeSpecificPart());
     }
 
     private static Optional<Url> url(String endpoint) {
@@ -146,23 +149,15 @@ public final class GatewayProvider implements ProgramProvider {
         throw new ProgramRefusal("failed to resolve " + kind + " host: " + host);
     }
 
-    private static ServerSocket bind(HostPort listen) {
+    private static void start(Gateway gateway, HostPort listen) {
         try {
-            var socket = new ServerSocket();
-            try {
-                socket.bind(new InetSocketAddress(
-                        addresses(listen.host(), "listen").getFirst(), listen.port()), BACKLOG);
-                return socket;
-            } catch (IOException e) {
-                socket.close();
-                throw e;
-            }
-        } catch (BindException e) {
-            boolean used = String.valueOf(e.getMessage()).contains("in use");
-            throw new ProgramRefusal("listen tcp " + listen + ": bind: "
-                    + (used ? "address already in use" : e.getMessage()));
+            gateway.start(new InetSocketAddress(
+                    addresses(listen.host(), "listen").getFirst(), listen.port()));
         } catch (IOException e) {
-            throw new ProgramRefusal("listen tcp " + listen + ": " + e.getMessage());
+            // Netty puts the name of the system call before the system's text.
+            String reason = String.valueOf(e.getMessage()).replaceFirst(".*: ", "");
+            throw new ProgramRefusal("listen tcp " + listen + ": bind: "
+                    + (reason.contains("in use") ? "address already in use" : reason));
         }
     }
 }

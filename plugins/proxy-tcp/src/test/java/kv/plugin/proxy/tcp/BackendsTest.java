@@ -12,9 +12,12 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kv.net.HostPort;
+import kv.transport.netty.EventLoops;
+import kv.transport.peer.client.Dialer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 
@@ -70,10 +73,10 @@ class BackendsTest {
 
     @Test
     void leavesOutAnEndpointThatCannotBeConnected() throws IOException {
-        try (Socket reserved = reservePort()) {
+        try (Socket reserved = reservePort(); EventLoops loops = EventLoops.open(1)) {
             Backend dead = backend(reserved.getLocalPort(), 0, 0);
             var all = new Backends(List.of(dead, backend(2, 0, 0)), new SplittableRandom(1));
-            assertThrows(IOException.class, dead::connect);
+            assertThrows(CompletionException.class, dead.connect(new Dialer(loops, 10_000))::join);
             assertFalse(dead.active());
             assertEquals(2, nextPort(all));
             assertEquals(2, nextPort(all));
