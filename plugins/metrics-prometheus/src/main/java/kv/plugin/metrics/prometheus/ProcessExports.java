@@ -6,6 +6,8 @@ import io.prometheus.client.CounterMetricFamily;
 import io.prometheus.client.GaugeMetricFamily;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +24,8 @@ final class ProcessExports extends Collector {
     private static final Path NETWORK = Path.of("/proc/self/net/netstat");
     private static final Path LIMITS = Path.of("/proc/self/limits");
 
+    private final OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
+
     @Override
     public List<MetricFamilySamples> collect() {
         List<MetricFamilySamples> families = new ArrayList<>();
@@ -31,8 +35,8 @@ final class ProcessExports extends Collector {
         return families;
     }
 
-    private static void addFiles(List<MetricFamilySamples> families) {
-        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean os) {
+    private void addFiles(List<MetricFamilySamples> families) {
+        if (system instanceof UnixOperatingSystemMXBean os) {
             families.add(new GaugeMetricFamily("os_fd_used",
                     "The number of used file descriptors.", os.getOpenFileDescriptorCount()));
             families.add(new GaugeMetricFamily("os_fd_limit",
@@ -43,7 +47,7 @@ final class ProcessExports extends Collector {
     private static void addAddressSpace(List<MetricFamilySamples> families) {
         for (String line : lines(LIMITS)) {
             if (line.startsWith("Max address space")) {
-                String soft = line.substring("Max address space".length()).strip().split(" +")[0];
+                String soft = line.substring("Max address space".length()).strip().split(" ")[0];
                 families.add(new GaugeMetricFamily("process_virtual_memory_max_bytes",
                         "Maximum amount of virtual memory available in bytes.",
                         soft.equals("unlimited") ? UNLIMITED : Double.parseDouble(soft)));
@@ -76,7 +80,7 @@ final class ProcessExports extends Collector {
 
     private static List<String> lines(Path file) {
         try {
-            return Files.readAllLines(file);
+            return Arrays.asList(Files.readString(file, StandardCharsets.ISO_8859_1).split("\n"));
         } catch (IOException e) {
             return List.of();
         }
