@@ -94,6 +94,12 @@
       <artifactId>playwright</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The topics of warnings, whose links a test follows. -->
+    <dependency>
+      <groupId>kvd</groupId>
+      <artifactId>kv.client</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The recipes under faults. -->
     <dependency>
       <groupId>kvd</groupId>

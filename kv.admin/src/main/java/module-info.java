@@ -32,11 +32,13 @@ module kv.admin {
     opens kv.admin.audit to com.google.gson;
     opens kv.admin.bulk to com.google.gson;
     opens kv.admin.clients to com.google.gson;
+    opens kv.admin.cluster to com.google.gson;
     opens kv.admin.events to com.google.gson;
     opens kv.admin.frame to com.google.gson;
     opens kv.admin.history to com.google.gson;
     opens kv.admin.keys to com.google.gson;
     opens kv.admin.leases to com.google.gson;
+    opens kv.admin.locks to com.google.gson;
     opens kv.admin.maintenance to com.google.gson;
     opens kv.admin.members to com.google.gson;
     opens kv.admin.overview to com.google.gson;

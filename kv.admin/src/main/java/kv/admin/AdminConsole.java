@@ -16,6 +16,7 @@ import kv.admin.frame.Masks;
 import kv.admin.history.HistoryArea;
 import kv.admin.keys.KeysArea;
 import kv.admin.leases.LeasesArea;
+import kv.admin.locks.LocksArea;
 import kv.admin.maintenance.MaintenanceArea;
 import kv.admin.members.MembersArea;
 import kv.admin.overview.OverviewArea;
@@ -70,7 +71,7 @@ final class AdminConsole implements ConsoleProvider.Console {
                 new EventsArea().area(), new ClientsArea().area(),
                 new KeysArea(masks).area(), new HistoryArea().area(), new SpaceArea().area(),
                 new TransactionsArea(masks).area(), new WatchArea(masks).area(),
-                new LeasesArea().area(), new AccessArea().area(),
+                new LeasesArea().area(), new LocksArea(masks).area(), new AccessArea().area(),
                 new MaintenanceArea(options.own()).area(), new AdviceArea(readings).area(),
                 new AuditArea(options.own()).area(), new PluginsArea(options.own()).area());
         var routes = new Routes(options, port, areas);

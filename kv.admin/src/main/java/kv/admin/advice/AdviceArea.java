@@ -4,10 +4,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import kv.admin.cluster.Links;
 import kv.admin.cluster.Readings;
 import kv.admin.cluster.Readings.Reading;
 import kv.admin.frame.Area;
 import kv.admin.frame.Call;
+import kv.admin.frame.Inline;
 import kv.admin.frame.Visit;
 import kv.client.advice.Advice;
 import kv.client.advice.Advisor;
@@ -29,9 +31,8 @@ public record AdviceArea(Readings readings) {
     ///
     /// @param level `problem`, `warning` or `tip`
     /// @param commands of kvsh that mend it
-    /// @param page the page where it can be mended; may be empty
-    record Finding(
-            String level, String sentence, String remedy, List<String> commands, String page) {
+    record Finding(String level, String sentence, String remedy, List<String> commands,
+            @Inline Links links) {
     }
 
     /// The page with its calls.
@@ -53,6 +54,6 @@ public record AdviceArea(Readings readings) {
 
     private static Finding finding(Advice advice) {
         return new Finding(advice.level().name().toLowerCase(Locale.ROOT), advice.sentence(),
-                advice.remedy(), advice.commands(), advice.page());
+                advice.remedy(), advice.commands(), Links.of(advice.topic()));
     }
 }

@@ -2,8 +2,10 @@ package kv.admin.clients;
 
 import java.util.List;
 import java.util.Optional;
+import kv.admin.cluster.Links;
 import kv.admin.frame.Area;
 import kv.admin.frame.Call;
+import kv.admin.frame.Inline;
 import kv.admin.frame.Visit;
 import kv.client.limit.ClientFlood;
 import kv.client.local.MissingAnswer;
@@ -38,7 +40,7 @@ public final class ClientsArea {
     }
 
     /// A description of a client that floods the cluster, and a limit that would end the flood.
-    record Flooding(String sentence, LimitCalls.Rule suggested) {
+    record Flooding(String sentence, LimitCalls.Rule suggested, @Inline Links links) {
     }
 
     /// Returns the page's definition with its API calls.
@@ -54,8 +56,9 @@ public final class ClientsArea {
         ClientTraffic clients = ClientTraffic.read(visit.members());
         return new Traffic(table(clients.users()), table(clients.addresses()),
                 table(clients.prefixes()),
-                ClientFlood.find(clients).map(flood -> new Flooding(
-                        flood.verdict().sentence(), LimitCalls.Rule.of(flood.suggestedLimit()))),
+                ClientFlood.find(clients).map(flood -> new Flooding(flood.verdict().sentence(),
+                        LimitCalls.Rule.of(flood.suggestedLimit()),
+                        Links.of(flood.verdict().topic()))),
                 clients.missingAnswers().stream().map(MissingAnswer::toString).toList());
     }
 

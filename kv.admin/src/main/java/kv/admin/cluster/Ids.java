@@ -5,8 +5,8 @@ import kv.admin.frame.Visit;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
 
-/// Ids of members and leases in requests. They are hexadecimal texts, because numbers in browsers
-/// are exact only up to 2^53. Stateless.
+/// Ids of members in requests. They are hexadecimal texts, because numbers in browsers are
+/// exact only up to 2^53. Stateless.
 public final class Ids {
 
     private Ids() {

@@ -1,3 +1,3 @@
 /// What the pages about the cluster share: [Readings] of all members with their metrics, the [Ids]
-/// of members and leases in requests, and the protection of a member's own records ([Rights]).
+/// of members in requests, the user's [Rights], and the [Links] of warnings.
 package kv.admin.cluster;

@@ -1,22 +1,27 @@
 package kv.admin.leases;
 
 import com.google.protobuf.ByteString;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import kv.admin.cluster.Ids;
+import kv.admin.cluster.Rights;
+import kv.admin.cluster.SearchTime;
 import kv.admin.frame.Area;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Call;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
+import kv.admin.frame.TypedNumbers;
 import kv.admin.frame.Visit;
 import kv.api.pb.etcdserverpb.LeaseGrantRequest;
 import kv.api.pb.etcdserverpb.LeaseGrantResponse;
 import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.service.LeaseService;
 import kv.client.leases.LeaseReader;
+import kv.client.leases.LeaseSearch;
 import kv.client.leases.LeaseView;
+import kv.client.leases.LockKeys;
 import kv.client.safety.GraveAction;
 
 /// The page `leases`. Stateless.
@@ -31,19 +36,22 @@ public final class LeasesArea {
 
     /// A part of the leases.
     ///
-    /// @param total the number of all leases
-    record Leases(int total, List<Lease> leases) {
+    /// @param total the number of all leases that the user may see
+    /// @param complete whether no other lease matches
+    /// @param narrowed whether only the leases of the keys that the user may read were searched
+    record Leases(int total, List<Lease> leases, boolean complete, boolean narrowed) {
     }
 
     /// One lease.
     ///
     /// @param granted seconds that a renewal gives it
     /// @param remaining seconds until it expires
-    /// @param refusal the reason if the user may not read it
+    /// @param refusal the reason if the user may not read all its keys
     /// @param keys the number of its keys
-    /// @param key one of them
-    record Lease(String id, Optional<Long> granted, Optional<Long> remaining,
-            Optional<String> refusal, Optional<Integer> keys, Optional<Blob> key) {
+    /// @param key one of them; with a search, one that matches
+    /// @param lock the name of a lock or election in whose queue it has a key
+    record Lease(String id, long granted, long remaining, Optional<String> refusal,
+            Optional<Integer> keys, Optional<Blob> key, Optional<Blob> lock) {
     }
 
     /// The first keys of a lease.
@@ -63,6 +71,7 @@ public final class LeasesArea {
         return Area.of("leases", "Leases",
                 Call.read("leases", "Lists the first leases, with the time that they have left.")
                         .takes("digits", Type.STRING, "What their ids must contain.")
+                        .takes("text", Type.STRING, "What the id or a key must contain.")
                         .returns(Leases.class, LeasesArea::list),
                 Call.read("leases/keys", "Lists the keys that are deleted with a lease.")
                         .needs("id", Type.STRING, ID)
@@ -77,27 +86,39 @@ public final class LeasesArea {
     }
 
     private static Leases list(Visit visit) {
-        LeaseReader.Page page =
-                new LeaseReader(visit.cluster()).first(MOST, visit.values().text("digits"));
-        return new Leases(page.total(), page.leases().stream().map(LeasesArea::lease).toList());
+        String text = visit.values().text("text");
+        LeaseSearch.Result found =
+                new LeaseSearch(visit.cluster(), () -> Rights.readable(visit), SearchTime.start())
+                        .find(visit.values().text("digits"), text, MOST);
+        return new Leases(found.total(),
+                found.leases().stream().map(lease -> lease(lease, text)).toList(),
+                found.complete(), found.narrowed());
     }
 
-    private static Lease lease(LeaseView lease) {
-        boolean known = lease.refusal().isEmpty();
-        return new Lease(lease.hexId(), Optional.of(lease.grantedSeconds()).filter(unused -> known),
-                Optional.of(lease.remainingSeconds()).filter(unused -> known), lease.refusal(),
-                Optional.of(lease.keys().size()).filter(unused -> known),
-                lease.keys().stream().min(ByteString.unsignedLexicographicalComparator())
-                        .map(key -> Blob.of(key, MAX_KEY_BYTES)));
+    private static Lease lease(LeaseView lease, String text) {
+        Comparator<ByteString> matchesFirst = Comparator
+                .comparing((ByteString key) -> !key.toStringUtf8().contains(text))
+                .thenComparing(ByteString.unsignedLexicographicalComparator());
+        return new Lease(lease.hexId(), lease.grantedSeconds(), lease.remainingSeconds(),
+                lease.refusal(),
+                Optional.of(lease.keys().size()).filter(unused -> lease.refusal().isEmpty()),
+                lease.keys().stream().min(matchesFirst).map(key -> Blob.of(key, MAX_KEY_BYTES)),
+                lease.keys().stream().flatMap(key -> LockKeys.nameOf(key, lease.id()).stream())
+                        .findFirst().map(name -> Blob.of(name, MAX_KEY_BYTES)));
+    }
+
+    private static long id(Visit visit) {
+        return TypedNumbers.leaseId(visit.values().text("id"));
     }
 
     private static LeaseView read(Visit visit) {
-        LeaseView lease = new LeaseReader(visit.cluster()).lease(Ids.parse(visit, "id"));
+        LeaseView lease = new LeaseReader(visit.cluster()).lease(id(visit));
         if (lease.expired()) {
             throw new Refusal(404, "There is no lease " + lease.hexId() + " any more.");
         }
         lease.refusal().ifPresent(reason -> {
-            throw new Refusal(403, "Your user may not read this lease (" + reason + ").");
+            throw new Refusal(403,
+                    "Your user may not read all keys of this lease (" + reason + ").");
         });
         return lease;
     }
@@ -130,7 +151,7 @@ public final class LeasesArea {
     }
 
     private static Revoked revoke(Visit visit) {
-        long id = Ids.parse(visit, "id");
+        long id = id(visit);
         visit.ask(LeaseService.class, LeaseService::leaseRevoke,
                 LeaseRevokeRequest.newBuilder().setID(id).build());
         return new Revoked(Long.toHexString(id));

@@ -57,6 +57,10 @@ public record MembersArea(Readings readings) {
                         .takes("learner", Type.BOOLEAN, "Whether it has no vote at first.")
                         .confirmedBy(Membership::confirmAddition)
                         .returns(Membership.Added.class, Membership::add),
+                Call.read("members/start", "Says how to start a member that has not started yet.")
+                        .needs("id", Type.STRING, ID)
+                        .takes("name", Type.STRING, "Its name; by default its id.")
+                        .returns(Membership.Added.class, Membership::start),
                 Call.change("members/promote", "Gives a learner a vote.")
                         .needs("id", Type.STRING, ID)
                         .returns(Membership.Changed.class, Membership::promote),

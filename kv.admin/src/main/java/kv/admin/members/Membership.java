@@ -8,10 +8,10 @@ import kv.admin.cluster.Readings;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Refusal;
 import kv.admin.frame.Visit;
+import kv.api.pb.etcdserverpb.Member;
 import kv.api.pb.etcdserverpb.MemberAddRequest;
 import kv.api.pb.etcdserverpb.MemberAddResponse;
 import kv.api.pb.etcdserverpb.MemberListRequest;
-import kv.api.pb.etcdserverpb.MemberListResponse;
 import kv.api.pb.etcdserverpb.MemberPromoteRequest;
 import kv.api.pb.etcdserverpb.MemberRemoveRequest;
 import kv.api.pb.etcdserverpb.MoveLeaderRequest;
@@ -43,6 +43,7 @@ final class Membership {
 
     static Confirmation confirmAddition(Visit visit) {
         String name = visit.values().text("name");
+        requireFreeName(name, members(visit));
         if (visit.values().flag("learner")) {
             return Confirmation.of(GraveAction.ADD_LEARNER.question(name));
         }
@@ -52,22 +53,52 @@ final class Membership {
 
     static Added add(Visit visit) {
         String name = visit.values().text("name");
-        if (!name.matches("[\\w.-]+")) {
-            throw Refusal.invalid("The name may contain letters, digits, '.', '-' and '_'.");
-        }
+        List<Member> present = members(visit);
+        requireFreeName(name, present);
         List<String> urls = Stream.of(visit.values().text("peerUrls").split("[,\\s]+"))
                 .filter(url -> !url.isEmpty()).toList();
-        MemberListResponse present = visit.ask(ClusterService.class, ClusterService::memberList,
-                MemberListRequest.getDefaultInstance());
-        if (PeerSchemeCheck.lacksTls(urls, present.getMembersList())) {
+        if (PeerSchemeCheck.lacksTls(urls, present)) {
             throw Refusal.invalid(PeerSchemeCheck.ADVICE);
         }
         MemberAddResponse added = visit.ask(ClusterService.class, ClusterService::memberAdd,
                 MemberAddRequest.newBuilder().addAllPeerURLs(urls)
                         .setIsLearner(visit.values().flag("learner")).build());
-        var steps = new StartSteps(name, added.getMember(), added.getMembersList());
-        return new Added(Long.toHexString(added.getMember().getID()), steps.command(),
-                steps.preparation());
+        return added(new StartSteps(name, added.getMember(), added.getMembersList()));
+    }
+
+    /// The cluster learns a member's name only at its first start, so the request must repeat it.
+    static Added start(Visit visit) {
+        long id = Ids.parse(visit, "id");
+        List<Member> present = members(visit);
+        Member added = present.stream()
+                .filter(member -> member.getID() == id && member.getName().isEmpty()).findFirst()
+                .orElseThrow(() -> new Refusal(404, "No member " + Long.toHexString(id)
+                        + " waits for its first start."));
+        String typed = visit.values().text("name");
+        String name = typed.isEmpty() ? Long.toHexString(id) : typed;
+        requireFreeName(name, present);
+        return added(new StartSteps(name, added, present));
+    }
+
+    private static Added added(StartSteps steps) {
+        return new Added(
+                Long.toHexString(steps.added().getID()), steps.command(), steps.preparation());
+    }
+
+    /// Linearizable, because a member refuses to start with an outdated list.
+    private static List<Member> members(Visit visit) {
+        return visit.ask(ClusterService.class, ClusterService::memberList,
+                MemberListRequest.newBuilder().setLinearizable(true).build()).getMembersList();
+    }
+
+    private static void requireFreeName(String name, List<Member> members) {
+        if (!name.matches("[\\w.-]+")) {
+            throw Refusal.invalid("The name may contain letters, digits, '.', '-' and '_'.");
+        }
+        if (members.stream().anyMatch(member -> member.getName().equals(name))) {
+            throw new Refusal(409, "A member has the name " + name + " already. Choose another"
+                    + " name, or remove that member first.");
+        }
     }
 
     static Changed promote(Visit visit) {

@@ -1,16 +1,22 @@
 package kv.admin.members;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.Member;
+import kv.net.Url;
 
-/// How to start a member that was just added.
+/// How to start a member that was added, and has not started yet.
 ///
 /// @param name its name, which the list lacks until it has started
 /// @param members all members, with the new one
 record StartSteps(String name, Member added, List<Member> members) {
+
+    private static final Url DEFAULT_CLIENT_URL = Url.parse("http://localhost:2379");
 
     /// The command line. Its files have the names that `kvd init` gives them.
     String command() {
@@ -20,18 +26,18 @@ record StartSteps(String name, Member added, List<Member> members) {
                 + " --initial-advertise-peer-urls " + quoted(String.join(",", own))
                 + " --listen-peer-urls " + quoted(own.stream().map(StartSteps::listenUrl).distinct()
                         .collect(Collectors.joining(",")))
+                + " --advertise-client-urls " + quoted(clientUrl())
+                + " --listen-client-urls " + quoted(listenUrl(clientUrl()))
                 + " --initial-cluster " + quoted(cluster) + " --initial-cluster-state existing"
                 + (hasPeerTls() ? " --peer-cert-file peer.pem --peer-key-file peer.key"
                         + " --peer-trusted-ca-file peer-ca.pem --peer-client-cert-auth" : "")
-                + secureClientUrl().map(url -> " --advertise-client-urls " + quoted(url)
-                        + " --listen-client-urls " + quoted(listenUrl(url))
-                        + " --cert-file server.pem --key-file server.key"
-                        + " --trusted-ca-file ca.pem --client-cert-auth").orElse("");
+                + (isHttps(clientUrl()) ? " --cert-file server.pem --key-file server.key"
+                        + " --trusted-ca-file ca.pem --client-cert-auth" : "");
     }
 
     /// Where the certificates come from; empty if the cluster has no TLS.
     Optional<String> preparation() {
-        if (!hasPeerTls() && secureClientUrl().isEmpty()) {
+        if (!hasPeerTls() && !isHttps(clientUrl())) {
             return Optional.empty();
         }
         return Optional.of("If kvd init has made this cluster, run \"kvd init member "
@@ -50,11 +56,28 @@ record StartSteps(String name, Member added, List<Member> members) {
         return added.getPeerURLsList().stream().anyMatch(StartSteps::isHttps);
     }
 
-    /// The new member's host, with the port at which another member serves clients over TLS.
-    private Optional<String> secureClientUrl() {
-        return members.stream().flatMap(member -> member.getClientURLsList().stream())
-                .filter(StartSteps::isHttps).findFirst()
-                .map(url -> "https://" + host() + url.substring(url.lastIndexOf(':')));
+    /// The new member's host, with the scheme and the port at which the others serve clients.
+    private String clientUrl() {
+        Url model = parse(members.stream().flatMap(member -> member.getClientURLsList().stream()))
+                .max(Comparator.comparing(Url::secure)).orElse(DEFAULT_CLIENT_URL);
+        return model.scheme() + "://" + host() + ":" + freePort(model.port());
+    }
+
+    /// Members that share a host usually serve clients at the port below their peer port.
+    private int freePort(int usual) {
+        Url own = Url.parse(added.getPeerURLs(0));
+        Set<Integer> taken = parse(members.stream().flatMap(member -> Stream.concat(
+                        member.getPeerURLsList().stream(), member.getClientURLsList().stream())))
+                .filter(url -> url.host().equals(own.host())
+                        || url.isLoopback() && own.isLoopback())
+                .map(Url::port).collect(Collectors.toSet());
+        return !taken.contains(usual) ? usual : IntStream.iterate(own.port() - 1, port -> port + 1)
+                .filter(port -> !taken.contains(port)).findFirst().orElseThrow();
+    }
+
+    /// Leaves out Unix sockets and the schemes of plugins.
+    private static Stream<Url> parse(Stream<String> urls) {
+        return urls.filter(url -> url.matches("https?://.*:\\d+")).map(Url::parse);
     }
 
     private String host() {
@@ -66,8 +89,11 @@ record StartSteps(String name, Member added, List<Member> members) {
         return url.replaceFirst("(?<=^https?://)(?!localhost:|[\\d.]+:)[\\w.-]+:", "0.0.0.0:");
     }
 
+    /// Another member that has not started needs some name; only its URLs are compared.
     private Stream<String> namedUrls(Member member) {
-        String shown = member.getID() == added.getID() ? name : member.getName();
+        String known =
+                member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
+        String shown = member.getID() == added.getID() ? name : known;
         return member.getPeerURLsList().stream().map(url -> shown + "=" + url);
     }
 

@@ -3,6 +3,7 @@ package kv.admin.overview;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import kv.admin.cluster.Links;
 import kv.admin.frame.Inline;
 
 /// The response of `/api/v1/status`. Ids are hex strings, because numbers in browsers are exact
@@ -30,8 +31,9 @@ record Status(long atMs, Summary verdict, Optional<Cluster> cluster, Optional<Li
     /// The state in a sentence, and the next step.
     ///
     /// @param notes further problems, coming trouble, and what is unchecked
+    /// @param noteLinks where each of the notes leads
     record Summary(String level, String sentence, String advice, List<String> commands,
-            List<String> notes) {
+            @Inline Links links, List<String> notes, List<Links> noteLinks) {
     }
 
     /// @param answering the id of the member that responded

@@ -9,15 +9,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import kv.admin.cluster.Ids;
+import kv.admin.cluster.Links;
 import kv.api.pb.etcdserverpb.StatusResponse;
-import kv.client.advice.Advice;
 import kv.client.advice.ClusterHealth;
 import kv.client.advice.Evidence;
 import kv.client.advice.MemberFindings;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 import kv.client.cluster.Verdict;
 import kv.client.events.LostMembers;
 import kv.client.metrics.Scrape;
@@ -46,6 +46,9 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
             "leaderChanges", "etcd_server_leader_changes_seen_total",
             "fsyncSeconds", "etcd_disk_wal_fsync_duration_seconds_sum",
             "fsyncs", "etcd_disk_wal_fsync_duration_seconds_count");
+
+    private record Note(String sentence, Topic topic) {
+    }
 
     Status document(MemberFindings findings, LostMembers lost) {
         return new Status(atMs, verdict(findings), ifResponded(cluster()),
@@ -90,11 +93,14 @@ record StatusDocument(ClusterView view, Measurements measured, Map<Long, Scrape>
         ClusterHealth health = ClusterHealth.of(new Evidence(
                 view, metrics, Optional.empty(), Instant.now(), findings, Optional.empty()));
         Verdict verdict = health.verdict();
+        List<Note> notes = new ArrayList<>();
+        health.further().forEach(one -> notes.add(new Note(one.sentence(), one.topic())));
+        health.warnings().forEach(one -> notes.add(new Note(one.sentence(), one.topic())));
+        health.unchecked().ifPresent(sentence -> notes.add(new Note(sentence, Topic.HEALTH)));
         return new Status.Summary(verdict.level().name().toLowerCase(Locale.ROOT),
-                verdict.sentence(), verdict.advice(), verdict.commands(),
-                Stream.of(health.further().stream().map(Verdict::sentence),
-                        health.warnings().stream().map(Advice::sentence),
-                        health.unchecked().stream()).flatMap(notes -> notes).toList());
+                verdict.sentence(), verdict.advice(), verdict.commands(), Links.of(verdict.topic()),
+                notes.stream().map(Note::sentence).toList(),
+                notes.stream().map(note -> Links.of(note.topic())).toList());
     }
 
     private Status.Cluster cluster() {

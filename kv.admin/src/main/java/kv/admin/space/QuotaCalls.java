@@ -2,16 +2,20 @@ package kv.admin.space;
 
 import java.util.List;
 import java.util.Optional;
+import kv.admin.cluster.Links;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Call;
 import kv.admin.frame.Confirmation;
+import kv.admin.frame.Inline;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
+import kv.admin.frame.TypedNumbers;
 import kv.admin.frame.Values;
 import kv.admin.frame.Visit;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.report.QuotaDefinition;
+import kv.client.cluster.Topic;
 import kv.client.keys.KeySpace;
 import kv.client.quota.ClusterQuotas;
 import kv.client.quota.QuotaDefinitions;
@@ -38,7 +42,12 @@ final class QuotaCalls {
 
     /// @param permitted whether the user may read the definitions
     /// @param warnings the members that do not enforce quotas, or have not answered
-    record Quotas(boolean permitted, List<Quota> quotas, List<String> warnings) {
+    record Quotas(boolean permitted, List<Quota> quotas, List<String> warnings,
+            @Inline Links links) {
+
+        Quotas(boolean permitted, List<Quota> quotas, List<String> warnings) {
+            this(permitted, quotas, warnings, Links.of(Topic.PREFIX_QUOTAS));
+        }
     }
 
     /// What was changed, for the user.
@@ -107,7 +116,7 @@ final class QuotaCalls {
     private static QuotaDefinition definition(Values values) {
         try {
             return new QuotaDefinition(values.text("prefix"),
-                    values.has("bytes") ? QuotaDefinitions.parseSize(values.text("bytes")) : null,
+                    values.has("bytes") ? TypedNumbers.bytes(values.text("bytes")) : null,
                     values.has("keys") ? values.number("keys", 0) : null, values.flag("warnOnly"));
         } catch (IllegalArgumentException invalid) {
             throw Refusal.invalid("The quota was not set: " + invalid.getMessage() + ".");

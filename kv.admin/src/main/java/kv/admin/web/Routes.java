@@ -66,6 +66,7 @@ public final class Routes implements AutoCloseable {
         String description = OpenApi.describe(signatures());
         config.routes.get(API + "openapi.json",
                 context -> context.contentType(Answers.JSON).result(description));
+        config.routes.get("/manual", ManualPages::serve);
         config.routes.get("/manual/*", ManualPages::serve);
         config.routes.get("/{file}", Files::serve);
         config.routes.get("/{folder}/{file}", Files::serve);

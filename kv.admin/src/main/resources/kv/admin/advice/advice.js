@@ -4,9 +4,10 @@ import { ask } from "../frame/api.js";
 import { markBlanks } from "../frame/blanks.js";
 import { element, fill, say } from "../frame/dom.js";
 import { count } from "../frame/format.js";
+import { linked, linksOf } from "../cluster/links.js";
 import { keepFresh } from "../cluster/page.js";
 
-/** @typedef {{level: string, sentence: string, remedy: string, commands: string[], page: string}} Finding */
+/** @typedef {{level: string, sentence: string, remedy: string, commands: string[]} & import("../cluster/links.js").Links} Finding */
 
 const EVERY_MS = 30_000;
 const LEVELS = /** @type {Record<string, string>} */ ({ problem: "degraded", warning: "concern", tip: "unknown" });
@@ -15,12 +16,12 @@ const LEVELS = /** @type {Record<string, string>} */ ({ problem: "degraded", war
 function draw(finding) {
   const item = element("li", { class: "card", "data-level": LEVELS[finding.level] },
     element("span", { class: "level" }, finding.level),
-    element("strong", {}, markBlanks(finding.sentence)), element("p", {}, finding.remedy));
+    element("strong", {}, markBlanks(finding.sentence)), element("p", {}, ...linked(finding.remedy, finding)));
   if (finding.commands.length > 0) {
     item.append(element("pre", { class: "command", tabindex: "0" },
       finding.commands.map(command => "kvsh " + command).join("\n")));
   }
-  if (finding.page !== "") item.append(element("a", { href: finding.page }, "Go to " + finding.page));
+  item.append(linksOf(finding));
   return item;
 }
 

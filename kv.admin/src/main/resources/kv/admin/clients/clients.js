@@ -3,10 +3,12 @@
 import { ask, change } from "../frame/api.js";
 import { markBlanks } from "../frame/blanks.js";
 import { askUser } from "../frame/dialog.js";
-import { at, button, element, run, say } from "../frame/dom.js";
+import { at, button, element, fill, run, say } from "../frame/dom.js";
 import { bytes, millis, number, rate } from "../frame/format.js";
 import { drawTable } from "../frame/table.js";
+import { linksOf } from "../cluster/links.js";
 import { keepFresh, missing, reporter } from "../cluster/page.js";
+import { followPresent } from "../cluster/setting.js";
 
 /**
  * @typedef {object} Row
@@ -26,7 +28,7 @@ import { keepFresh, missing, reporter } from "../cluster/page.js";
 /** @typedef {"users" | "addresses" | "prefixes"} View */
 /**
  * @typedef {Record<View, {rows: Row[], errorPerSecond: number}>
- *   & {flood?: {sentence: string, suggested: Rule}, unknown: string[]}} Traffic
+ *   & {flood?: {sentence: string, suggested: Rule} & import("../cluster/links.js").Links, unknown: string[]}} Traffic
  */
 
 const EVERY_MS = 3000;
@@ -72,7 +74,7 @@ function drawTraffic() {
   say("inexact", errorPerSecond === 0 ? ""
     : "There are more names than the members keep: each may lack up to " + rate(errorPerSecond) + " requests or KiB.");
   say("unknown", missing(traffic.unknown));
-  say("flood-sentence", traffic.flood?.sentence ?? "");
+  fill("flood-sentence", ...traffic.flood ? [traffic.flood.sentence, linksOf(traffic.flood)] : []);
   at("flood").hidden = !traffic.flood;
 }
 
@@ -84,23 +86,32 @@ function choose(next) {
   drawTraffic();
 }
 
-/** @param {Rule} rule what the fields contain at first */
+/** @param {Rule} rule whom to limit, which the user chooses if it has no name, and the rates to suggest */
 async function setLimit(rule) {
+  /** @type {{limits: Limit[]}} */
+  const { limits } = await ask("clients/limits");
   const kind = element("select", { name: "kind" }, element("option", {}, "address"), element("option", {}, "user"));
   const name = element("input", { name: "name", value: rule.name, autocomplete: "off", spellcheck: "false" });
-  const field = (/** @type {string} */ id, /** @type {number | undefined} */ value) =>
-    element("input", { name: id, type: "number", min: "0", inputmode: "numeric", placeholder: "no limit", value: String(value ?? "") });
-  const requests = field("requests", rule.requests);
-  const size = field("size", rule.bytes && Math.ceil(rule.bytes / KIB));
+  const requests = element("input", { name: "requests", inputmode: "numeric", autocomplete: "off", placeholder: "no limit" });
+  // Any step, because kvsh can set a limit that is no whole number of KiB.
+  const size = element("input", { name: "size", type: "number", min: "0", step: "any", inputmode: "decimal", placeholder: "no limit" });
   kind.value = rule.kind;
+  // Another name would leave the first limit in place.
+  kind.disabled = name.readOnly = rule.name !== "";
   (rule.name ? requests : name).autofocus = true;
-  if (!await askUser("Limit a client", [
+  const present = followPresent([kind, name], [requests, size], () => {
+    const limit = limits.find(one => one.kind === kind.value && one.name === name.value);
+    return limit && [String(limit.requests ?? ""), limit.bytes === undefined ? "" : String(limit.bytes / KIB)];
+  });
+  if (rule.requests !== undefined) requests.value = String(rule.requests);
+  if (rule.bytes !== undefined) size.value = String(rule.bytes / KIB);
+  const action = () => apply(change("clients/limit", { kind: kind.value, name: name.value,
+    ...requests.value && { requests: requests.value }, ...size.value && { bytes: Math.ceil(size.valueAsNumber * KIB) } }));
+  await askUser("Limit a client", [
     element("p", { class: "quiet" }, "Each member refuses what exceeds the limit there. 0 requests block the client. Its leases are still renewed."),
     element("div", { class: "row" }, element("label", {}, "Kind", kind), element("label", {}, "Name or address", name)),
-    element("div", { class: "row" }, element("label", {}, "Requests per second", requests), element("label", {}, "KiB per second", size))],
-  { accept: "Set the limit", ready: () => name.value !== "" && requests.value + size.value !== "" })) return;
-  await apply(change("clients/limit", { kind: kind.value, name: name.value,
-    ...requests.value && { requests: requests.valueAsNumber }, ...size.value && { bytes: size.valueAsNumber * KIB } }));
+    element("div", { class: "row" }, element("label", {}, "Requests per second", requests), element("label", {}, "KiB per second", size)), present],
+  { accept: "Set the limit", ready: () => name.value !== "" && requests.value + size.value !== "", action });
 }
 
 /** @param {{limits: Limit[], members: string[], unknown: string[]}} known */
@@ -112,7 +123,7 @@ function drawLimits({ limits, members, unknown }) {
     { title: "Bytes/s", type: "number", cell: limit => bytes(limit.bytes) },
     { title: "Refused", type: "number", cell: limit => number(limit.refused) },
     { title: "Actions", type: "actions writes", cell: limit => [
-      button("Change", () => setLimit(limit), { "aria-label": "Change the limit of " + limit.name }),
+      button("Change", () => setLimit({ kind: limit.kind, name: limit.name }), { "aria-label": "Change the limit of " + limit.name }),
       button("Lift", () => apply(change("clients/lift", { kind: limit.kind, name: limit.name })), { "aria-label": "Lift the limit of " + limit.name })] }
   ], limits, { key: limit => JSON.stringify([limit.kind, limit.name, limit.requests, limit.bytes]),
     none: unknown.length > 0 ? "No member has reported a limit." : "There are no limits." });

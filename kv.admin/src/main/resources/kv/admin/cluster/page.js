@@ -9,7 +9,7 @@ const EVERY_MS = 5000;
 /**
  * Loads the data of a page now and then regularly, while the page is visible.
  * @param {() => Promise<unknown>} load also draws the data
- * @param {number} [everyMs]
+ * @param {number | (() => number)} [everyMs] the pause between two loads
  * @returns {() => Promise<void>} loads the data immediately, for use after a change
  */
 export function keepFresh(load, everyMs = EVERY_MS) {
@@ -36,11 +36,28 @@ export function keepFresh(load, everyMs = EVERY_MS) {
       }
     }
     clearTimeout(timer);
-    timer = setTimeout(turn, everyMs);
+    timer = setTimeout(turn, typeof everyMs === "function" ? everyMs() : everyMs);
   };
   document.addEventListener("visibilitychange", () => document.hidden || turn());
   turn();
   return turn;
+}
+
+const PAUSES_PER_SEARCH = 10;
+const LONGEST_PAUSE_MS = 30_000;
+
+/** Lengthens the pause after a slow search, so that an open page costs the cluster little. */
+export function searchPace() {
+  let tookMs = 0;
+  return {
+    /** @template T @param {Promise<T>} search */
+    timed(search) {
+      const start = performance.now();
+      return search.finally(() => { tookMs = performance.now() - start; });
+    },
+    /** @param {number} usualMs */
+    pauseMs: usualMs => Math.max(usualMs, Math.min(LONGEST_PAUSE_MS, PAUSES_PER_SEARCH * tookMs))
+  };
 }
 
 /**

@@ -1,23 +1,28 @@
-// Leases with the time that they have left. The time counts down between two readings.
+// Leases with the time that they have left. The time counts down between two readings. The fragment of
+// the URL is the first text to search for.
 
 import { ask, change, changeIfConfirmed } from "../frame/api.js";
+import { markBlanks } from "../frame/blanks.js";
 import { at, button, element, fill, input, onSubmit, report, say } from "../frame/dom.js";
 import { count, duration, number } from "../frame/format.js";
-import { keyLink, shown } from "../frame/key.js";
+import { fragment, fromFragment, keyLink, shown } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
-import { keepFresh } from "../cluster/page.js";
+import { keepFresh, searchPace } from "../cluster/page.js";
 
-/** @typedef {{id: string, granted?: number, remaining?: number, refusal?: string, keys?: number,
- *   key?: import("../frame/key.js").Blob}} Lease */
+/** @typedef {import("../frame/key.js").Blob} Blob */
+/** @typedef {{id: string, granted: number, remaining: number, refusal?: string, keys?: number, key?: Blob, lock?: Blob}} Lease */
 
 /** @type {Lease[]} */
 let leases = [];
 let readAt = 0;
 
 const EVERY_MS = 10_000;
+const TYPING_MS = 200;
 
-/** The server looks for ids among all leases, the page for keys among those that it has. */
-const digits = () => /^[0-9a-f]{4,16}$/.exec(input("text").value)?.[0] ?? "";
+const pace = searchPace();
+
+/** A lease may be renewed at any time, so it is read again long before its time would be up. */
+const pauseMs = () => pace.pauseMs(Math.max(1000, Math.min(EVERY_MS, ...leases.map(lease => lease.remaining * 1000 / 3))));
 
 /** Such as 1:02:03, so that the time visibly counts down. @param {number} seconds */
 function clock(seconds) {
@@ -26,29 +31,34 @@ function clock(seconds) {
 
 /** @param {Lease} lease */
 function remaining(lease) {
-  if (lease.remaining === undefined) return element("span", { class: "fault" }, lease.refusal ?? "–");
-  const left = Math.max(0, lease.remaining - Math.floor((Date.now() - readAt) / 1000));
-  return element("span", {}, left === 0 ? "expires" : clock(left),
+  const left = lease.remaining - Math.floor((Date.now() - readAt) / 1000);
+  if (left < 0) return element("span", { class: "empty" }, "not known");
+  return element("span", {}, left === 0 ? "< 0:01" : clock(left),
     element("meter", { min: "0", max: "1", value: String(left / (lease.granted || 1)), "aria-label": "remaining time" }));
+}
+
+/** @param {Lease} lease */
+function keysOf({ key, keys = 0, refusal, lock }) {
+  return [key ? keyLink(key) : element("span", { class: "empty" }, refusal ? "" : "none"), keys > 1 ? " and " + number(keys - 1) + " more" : "",
+    refusal ? element("small", {}, "has keys that you may not read") : "",
+    lock ? element("small", {}, element("a", { href: "locks" + fragment(lock) }, "See who holds ", markBlanks(shown(lock)))) : ""];
 }
 
 /** @type {import("../frame/table.js").Column<Lease>[]} */
 const columns = [
   { title: "Lease", cell: lease => element("code", {}, lease.id) },
-  { title: "Keys", type: "wide", cell: ({ key, keys = 0, refusal }) => key
-    ? [keyLink(key), keys > 1 ? " and " + number(keys - 1) + " more" : ""] : element("span", { class: "empty" }, refusal ? "–" : "none") },
+  { title: "Keys", type: "wide", cell: keysOf },
   { title: "Remaining", type: "number", cell: remaining },
-  { title: "Lasts", type: "number", cell: lease => lease.granted === undefined ? "–" : duration(lease.granted) },
-  { title: "Actions", type: "actions", cell: lease => [
+  { title: "Lasts", type: "number", cell: lease => duration(lease.granted) },
+  { title: "Actions", type: "actions", cell: lease => lease.refusal ? "" : [
     button("Keys", () => showKeys(lease.id), { "aria-label": "Keys of lease " + lease.id }),
     button("Revoke", () => revoke(lease.id), { class: "writes", "aria-label": "Revoke lease " + lease.id })] }
 ];
 
 function draw() {
   if (readAt === 0) return;
-  const text = input("text").value;
-  drawTable(at("leases"), columns, leases.filter(lease => lease.id.includes(text) || lease.key && shown(lease.key).includes(text)),
-    { key: lease => lease.id, none: text === "" ? "There are no leases." : "No lease has this in its id or its first key." });
+  drawTable(at("leases"), columns, leases,
+    { key: lease => lease.id, none: input("text").value === "" ? "There are no leases." : "No lease has this in its ID or its keys." });
 }
 
 /** @param {string} id */
@@ -71,19 +81,24 @@ async function revoke(id) {
   await refresh();
 }
 
+input("text").value = fromFragment().text ?? "";
+
 const refresh = keepFresh(async () => {
-  const page = await ask("leases", { digits: digits() });
+  const text = input("text").value;
+  const page = await pace.timed(ask("leases", { text }));
+  if (text !== input("text").value) return;
   leases = page.leases;
   readAt = Date.now();
-  say("more", page.total > leases.length ? "The first " + leases.length + " of " + count(page.total, "lease") + "." : "");
+  say("more", (page.complete ? "" : "These are " + leases.length + " of " + count(page.total, "lease") + ". Search for others by ID or key. ")
+    + (page.narrowed ? "Only the leases of keys that you may read are listed." : ""));
   draw();
-}, EVERY_MS);
+}, pauseMs);
 
-let asked = "";
+/** @type {number | undefined} */
+let typing;
 input("text").addEventListener("input", () => {
-  if (digits() === asked) draw();
-  else refresh();
-  asked = digits();
+  clearTimeout(typing);
+  typing = setTimeout(refresh, TYPING_MS);
 });
 
 setInterval(() => document.hidden || draw(), 1000);

@@ -1,10 +1,11 @@
 // The members of the cluster, and changes of the membership.
 
 import { ask, change, changeIfConfirmed } from "../frame/api.js";
-import { at, button, element, input, onSubmit, say } from "../frame/dom.js";
+import { at, button, element, input, onSubmit } from "../frame/dom.js";
 import { count, millis, number } from "../frame/format.js";
 import { drawTable } from "../frame/table.js";
 import { byName, keepFresh, reporter } from "../cluster/page.js";
+import { rememberName, showStarts } from "./start.js";
 
 /**
  * @typedef {object} Member
@@ -73,7 +74,7 @@ const columns = [
     element("small", {}, member.clientUrls.join(", ")), element("small", { class: "id" }, member.id)) },
   { title: "Role", cell: member => element("span", {},
     element("span", { class: "role", "data-role": member.role }, member.role),
-    ...(member.silence === undefined ? [] : [element("small", { class: "fault" }, member.silence)])) },
+    ...(member.silence === undefined || member.role === "not started" ? [] : [element("small", { class: "fault" }, member.silence)])) },
   { title: "Version", cell: member => member.release ? "kvd " + member.release : member.version ?? "–" },
   { title: "Lag", help: "Log entries of the leader that this member has not received yet", type: "number", cell: member => number(member.lag) },
   { title: "Disk write", help: "Time to make the log durable (fsync)", type: "number", cell: sync },
@@ -90,15 +91,15 @@ const refresh = keepFresh(async () => {
   at("with-init").hidden = !secure;
   input("urls").placeholder = (secure ? "https" : "http") + "://10.0.0.4:2380";
   drawTable(at("members"), columns, byName(members), { key: member => member.id, none: "no members" });
+  await showStarts(members.filter(member => member.role === "not started").map(member => member.id));
 });
 
 onSubmit("add", async () => {
-  const added = await changeIfConfirmed("members/add", {
-    name: input("name").value, peerUrls: input("urls").value, learner: input("learner").checked
-  });
+  const name = input("name").value;
+  const added = await changeIfConfirmed("members/add", { name, peerUrls: input("urls").value, learner: input("learner").checked });
   if (!added) return;
-  at("added").hidden = false;
-  say("preparation", added.preparation ?? "");
-  say("command", added.command);
+  rememberName(added.id, name);
+  /** @type {HTMLFormElement} */ (at("add")).reset();
   await refresh();
+  document.getElementById("start-" + added.id)?.scrollIntoView({ block: "nearest" });
 });

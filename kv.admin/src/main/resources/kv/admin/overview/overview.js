@@ -11,6 +11,7 @@ import { whoIsThere } from "../frame/login.js";
 import { downSince } from "../frame/outage.js";
 import { ownRights } from "../frame/rights.js";
 import { drawTable } from "../frame/table.js";
+import { linked, linksOf } from "../cluster/links.js";
 import { byName } from "../cluster/page.js";
 import { drawHour, markEvents } from "./hour.js";
 
@@ -35,7 +36,11 @@ import { drawHour, markEvents } from "./hour.js";
  * @property {string[]} [errors]
  * @property {Record<string, number>} [calls] since its start, by method
  */
-/** @typedef {{level: string, sentence: string, advice: string, commands?: string[], notes?: string[]}} Verdict */
+/** @typedef {import("../cluster/links.js").Links} Links */
+/**
+ * @typedef {{level: string, sentence: string, advice: string, commands?: string[], notes?: string[], noteLinks?: Links[]}
+ *   & Links} Verdict
+ */
 /**
  * @typedef {object} Cluster
  * @property {string} id
@@ -71,8 +76,8 @@ let earlier;
 let lastAnswer;
 let hourReadAt = 0;
 let adviceReadAt = 0;
-/** What the page Clients says about a flood; empty without one. */
-let flood = "";
+/** What the page Clients says about a flood. @type {{sentence: string} & Links | undefined} */
+let flood;
 // The member that serves this page.
 let self = "";
 
@@ -111,11 +116,13 @@ function drawVerdict(verdict) {
   const commands = verdict.commands ?? [];
   at("verdict").dataset.level = verdict.level;
   fill("sentence", markBlanks(verdict.sentence));
-  say("advice", verdict.advice);
+  fill("advice", ...linked(verdict.advice, verdict));
   at("advice").hidden = verdict.advice === "";
   fill("commands", ...commands.map(command => element("li", {}, element("code", {}, "kvsh " + command))));
   at("commands").hidden = commands.length === 0;
-  fill("notes", ...(verdict.notes ?? []).map(note => element("p", { class: "notice", "data-level": "concern" }, markBlanks(note))));
+  fill("links", verdict.level === "healthy" || verdict.manual === "" ? "" : linksOf(verdict));
+  fill("notes", ...(verdict.notes ?? []).map((note, i) => element("p", { class: "notice", "data-level": "concern" }, markBlanks(note),
+    verdict.noteLinks ? linksOf(verdict.noteLinks[i]) : "")));
   document.title = MARKS[verdict.level] + (self ? self + " – " : "") + "kvd console";
 }
 
@@ -189,7 +196,7 @@ const memberColumns = seconds => [
     element("small", { class: "id" }, member.id)) },
   { title: "Role", cell: member => element("span", { class: "role", "data-role": member.role }, member.role) },
   { title: "Client URL", type: "url", cell: member => element("span", {}, member.clientUrls.join(", ") || "–",
-    ...(member.silence === undefined ? [] : [element("small", { class: "fault" }, member.silence)])) },
+    ...(member.silence === undefined || member.role === "not started" ? [] : [element("small", { class: "fault" }, member.silence)])) },
   { title: "Version", cell: member => member.release ? "kvd " + member.release : member.version ?? "–" },
   { title: "Requests/s", type: "number", cell: member => rate(callRate(member, seconds)) },
   { title: "Database", type: "number", cell: member => bytes(member.dbBytes) },
@@ -225,13 +232,19 @@ function drawCalls({ members }, seconds) {
   { key: method => method, none: counted.length === 0 ? "not known without the members' metrics" : "no request yet" });
 }
 
+/** A flood is the verdict of a cluster that is healthy otherwise, and else a note. @param {Verdict} verdict @returns {Verdict} */
+function withFlood(verdict) {
+  if (!flood) return verdict;
+  return verdict.level === "healthy" ? { ...verdict, ...flood, level: "concern" }
+    : { ...verdict, notes: [flood.sentence, ...verdict.notes ?? []], noteLinks: [flood, ...verdict.noteLinks ?? []] };
+}
+
 /** @param {Status} now */
 function draw(now) {
   const seconds = earlier ? (now.atMs - earlier.atMs) / 1000 : 0;
   if (now.cluster) self = now.cluster.answeringName ?? "";
-  drawVerdict(flood && now.verdict.level === "healthy" ? { ...now.verdict, level: "concern", sentence: flood } : now.verdict);
+  drawVerdict(withFlood(now.verdict));
   at("full").hidden = !now.verdict.commands?.includes("reclaim");
-  at("flood").hidden = flood === "";
   say("since", downSince(now.members));
   at("since").hidden = at("since").textContent === "";
   document.body.dataset.state = now.cluster ? "live" : "silent";
@@ -256,6 +269,8 @@ function lose() {
   document.body.dataset.state = "lost";
   drawVerdict({
     level: "down",
+    page: "overview",
+    manual: "", // it comes from the same server
     sentence: "This server is not reachable.",
     advice: (lastAnswer ? "Last update: " + zonedMoment(lastAnswer) + ". " : "")
       + "Trying again. If the server was stopped, start it again."
@@ -288,7 +303,7 @@ function refreshHour() {
   hourReadAt = Date.now();
   request(urlOf("status/hour")).then(drawHour, () => { /* lose() says so */ });
   findEvents().then(markEvents, () => markEvents([]));
-  findFlood().then(sentence => { flood = sentence; }, () => { flood = ""; });
+  findFlood().then(found => { flood = found; }, () => { flood = undefined; });
 }
 
 /** Only root may know who uses the cluster, and its events. */
@@ -296,9 +311,8 @@ async function mayKnowClients() {
   return document.body.dataset.state === "live" && !(await whoIsThere()).login && (await ownRights()).root;
 }
 
-/** @returns {Promise<string>} */
 async function findFlood() {
-  return await mayKnowClients() ? (await request(urlOf("clients"))).flood?.sentence ?? "" : "";
+  return await mayKnowClients() ? (await request(urlOf("clients"))).flood : undefined;
 }
 
 async function findEvents() {

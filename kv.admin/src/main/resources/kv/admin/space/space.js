@@ -5,15 +5,17 @@ import { markBlanks } from "../frame/blanks.js";
 import { at, element, fill, input, onSubmit, run, say } from "../frame/dom.js";
 import { bytes, count, number } from "../frame/format.js";
 import { fragment, fromFragment, keyLink, parameter, shown } from "../frame/key.js";
+import { resultIn } from "../frame/result.js";
 import { drawTable } from "../frame/table.js";
 import "./quotas.js";
 
-/** Counts the readings. The response to an earlier one is ignored. */
-let turn = 0;
+const measured = resultIn(at("measured"), input("prefix"));
+/** The number of requests that are under way. */
+let running = 0;
 
 /** @param {any} usage */
-function summarize({ total, mostlyHistory }) {
-  fill("summary", count(total.keys, "key") + " with " + bytes(total.values) + " of current values and "
+function summarize({ total, mostlyHistory, narrowed }) {
+  fill("summary", (narrowed ? "Of the keys that you may read: " : "") + count(total.keys, "key") + " with " + bytes(total.values) + " of current values and "
     + bytes(total.history) + " of history. ", ...(mostlyHistory
     ? [element("a", { href: "maintenance" }, "A compaction"), " removes the history, and with it every undo."]
     : ["Values release their space when they are deleted and then compacted."]));
@@ -21,6 +23,7 @@ function summarize({ total, mostlyHistory }) {
 
 /** @param {any} usage */
 function draw(usage) {
+  say("reading", "");
   const all = usage.total.values + usage.total.history;
   summarize(usage);
   drawTable(at("folders"), [
@@ -43,17 +46,15 @@ function draw(usage) {
 }
 
 async function measure() {
-  const mine = ++turn;
   input("prefix").value = shown(fromFragment());
   fill("folders");
   fill("largest");
   fill("longest");
-  say("summary", "Reading all values and their history …");
-  const usage = await ask("space", parameter("prefix", fromFragment())).catch(error => {
-    say("summary", "Not measured.");
-    throw error;
-  });
-  if (mine === turn) draw(usage);
+  say("more", "");
+  say("reading", "Reading all values and their history …");
+  running++;
+  await measured.show(() => ask("space", parameter("prefix", fromFragment())), draw)
+    .finally(() => --running === 0 && say("reading", ""));
 }
 
 onSubmit("folder", () => {

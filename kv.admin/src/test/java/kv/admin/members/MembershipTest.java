@@ -18,9 +18,25 @@ class MembershipTest {
         Member other = Member.newBuilder().setName("it's $x").addPeerURLs("http://b:1").build();
         assertEquals("kvd --name a --initial-advertise-peer-urls 'http://[::1]:1'"
                 + " --listen-peer-urls 'http://[::1]:1'"
+                + " --advertise-client-urls 'http://[::1]:2379'"
+                + " --listen-client-urls 'http://[::1]:2379'"
                 + " --initial-cluster 'a=http://[::1]:1,it'\\''s $x=http://b:1'"
                 + " --initial-cluster-state existing",
                 new StartSteps("a", added, List.of(added, other)).command());
+    }
+
+    @Test
+    void aMemberOnASharedHostGetsAFreeClientPortAndEveryMemberAName() {
+        Member first = Member.newBuilder().setID(1).setName("a")
+                .addPeerURLs("http://localhost:2380").addClientURLs("http://localhost:2379")
+                .build();
+        Member waiting =
+                Member.newBuilder().setID(0xb).addPeerURLs("http://127.0.0.1:2381").build();
+        Member added = Member.newBuilder().setID(3).addPeerURLs("http://127.0.0.1:2382").build();
+        String command = new StartSteps("c", added, List.of(first, waiting, added)).command();
+
+        assertTrue(command.contains(" --listen-client-urls http://127.0.0.1:2383 "), command);
+        assertTrue(command.contains(",b=http://127.0.0.1:2381,c="), command);
     }
 
     @Test

@@ -1,6 +1,8 @@
 package kv.client.advice;
 
 import java.util.List;
+import kv.client.cluster.Topic;
+import kv.client.cluster.Verdict;
 
 /// One thing that an operator should change.
 ///
@@ -8,14 +10,9 @@ import java.util.List;
 /// @param sentence what was found
 /// @param remedy what to do about it
 /// @param commands of kvsh that do it, in this order; may be empty
-/// @param page name of the console's page where it can be done; may be empty
+/// @param topic where to act, and where to read more
 public record Advice(
-        Level level, String sentence, String remedy, List<String> commands, String page) {
-
-    /// The pages that findings refer to.
-    static final String MEMBERS = "members";
-    static final String MAINTENANCE = "maintenance";
-    static final String ACCESS = "access";
+        Level level, String sentence, String remedy, List<String> commands, Topic topic) {
 
     /// Levels, the most urgent first.
     public enum Level {
@@ -28,7 +25,13 @@ public record Advice(
     }
 
     /// Advice without commands.
-    static Advice of(Level level, String sentence, String remedy, String page) {
-        return new Advice(level, sentence, remedy, List.of(), page);
+    static Advice of(Level level, String sentence, String remedy, Topic topic) {
+        return new Advice(level, sentence, remedy, List.of(), topic);
+    }
+
+    /// The same finding as a verdict.
+    static Advice of(Level level, Verdict verdict) {
+        return new Advice(
+                level, verdict.sentence(), verdict.advice(), verdict.commands(), verdict.topic());
     }
 }

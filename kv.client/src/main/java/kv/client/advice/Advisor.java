@@ -32,14 +32,14 @@ public final class Advisor {
             QuotaRules::invalidDefinitions,
             QuotaRules::nearlyFull,
             QuotaRules::noRoomInStore,
-            ClusterRules::storedPeerUrls);
+            ClusterRules::storedPeerUrls,
+            ClusterRules::waitingLearners);
     /// The other rules; of equally urgent findings, those of the first rule come first.
     private static final List<Function<Evidence, Stream<Advice>>> RULES = List.of(
             ClusterRules::faults,
             StorageRules::unsafeData,
             ClusterRules::evenVoters,
             ClusterRules::singleMember,
-            ClusterRules::waitingLearners,
             ClusterRules::leaderChanges,
             ClusterRules::slowNetwork,
             StorageRules::slowDisk,

@@ -14,6 +14,7 @@ import kv.api.report.ClientTlsReport.Failures;
 import kv.api.report.ClientTlsReport.Use;
 import kv.client.advice.Advice.Level;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 
 /// Rules about the certificates and handshakes of clients. They judge the reports of all members
 /// together, because a client may connect to another member after a renewal. Stateless.
@@ -100,6 +101,7 @@ final class ClientTlsRules {
         if (clients.size() > MAX_LISTED_CLIENTS) {
             listed += "; and " + (clients.size() - MAX_LISTED_CLIENTS) + " more";
         }
-        return Stream.of(Advice.of(Level.WARNING, start + listed + ".", remedy, ""));
+        return Stream.of(Advice.of(Level.WARNING, start + listed + ".", remedy,
+                Topic.CLIENT_CERTIFICATES));
     }
 }

@@ -33,8 +33,8 @@ public record ClusterHealth(Verdict verdict, List<Verdict> further, List<Advice>
     }
 
     private static Verdict concern(Advice advice) {
-        return new Verdict(
-                Verdict.Level.CONCERN, advice.sentence(), advice.remedy(), advice.commands());
+        return new Verdict(Verdict.Level.CONCERN, advice.sentence(), advice.remedy(),
+                advice.commands(), advice.topic());
     }
 
     private static Optional<String> unchecked(Evidence evidence) {

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
-import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.report.PeerUrlReport;
 import kv.client.advice.Advice.Level;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Promotions;
+import kv.client.cluster.Topic;
 import kv.client.cluster.Verdict;
 
 /// Rules about members, their network and their clients. Stateless.
@@ -22,8 +22,6 @@ final class ClusterRules {
     private static final String TRIP = "etcd_network_peer_round_trip_time_seconds";
     /// The number of probes without which their mean says little.
     private static final double ENOUGH = 20;
-    /// The part of the leader's log that a learner must have before it can be promoted.
-    private static final double READY = 0.9;
 
     private ClusterRules() {
     }
@@ -33,10 +31,8 @@ final class ClusterRules {
     static Stream<Advice> faults(Evidence evidence) {
         Stream<Verdict> faults = Stream.concat(
                 Verdict.faults(evidence.view()).stream(), evidence.findings().faults().stream());
-        return faults.map(fault -> new Advice(
-                fault.level() == Verdict.Level.CONCERN ? Level.WARNING : Level.PROBLEM,
-                fault.sentence(), fault.advice(), fault.commands(),
-                fault.commands().isEmpty() ? Advice.MEMBERS : Advice.MAINTENANCE));
+        return faults.map(fault -> Advice.of(
+                fault.level() == Verdict.Level.CONCERN ? Level.WARNING : Level.PROBLEM, fault));
     }
 
     static Stream<Advice> storedPeerUrls(Evidence evidence) {
@@ -46,42 +42,33 @@ final class ClusterRules {
                                 "For " + member.shownName() + ", " + urls.difference() + ".",
                                 "Other members dial the stored one, so a join may fail. Correct"
                                         + " the flag, or store its value:",
-                                List.of(urls.updateCommand(member.id())), Advice.MEMBERS)));
-    }
-
-    private static long voters(ClusterView view) {
-        return view.members().stream().filter(member -> !member.learner()).count();
+                                List.of(urls.updateCommand(member.id())), Topic.MEMBERSHIP)));
     }
 
     static Stream<Advice> evenVoters(Evidence evidence) {
-        long voters = voters(evidence.view());
-        return voters == 0 || voters % 2 != 0 ? Stream.empty() : Stream.of(Advice.of(Level.TIP,
+        long voters = evidence.view().voters();
+        if (voters == 0 || voters % 2 != 0 || !Promotions.awaited(evidence.view()).isEmpty()) {
+            return Stream.empty();
+        }
+        return Stream.of(Advice.of(Level.TIP,
                 "The cluster has " + voters + " voting members, which tolerate no more failures"
                         + " than " + (voters - 1) + ".",
-                "Add a member, or remove one.", Advice.MEMBERS));
+                "Add a member, or remove one.", Topic.MEMBERSHIP));
     }
 
     static Stream<Advice> singleMember(Evidence evidence) {
         boolean others = evidence.view().members().stream().anyMatch(SecurityRules::isPublic);
-        return voters(evidence.view()) != 1 || !others ? Stream.empty() : Stream.of(Advice.of(
+        return evidence.view().voters() != 1 || !others ? Stream.empty() : Stream.of(Advice.of(
                 Level.TIP,
                 "The cluster has one voting member: if its machine fails, nothing works.",
-                "Add two members.", Advice.MEMBERS));
+                "Add two members.", Topic.MEMBERSHIP));
     }
 
+    /// The other learners that wait are among the faults.
     static Stream<Advice> waitingLearners(Evidence evidence) {
-        ClusterView view = evidence.view();
-        return view.members().stream().filter(member -> member.learning().isEmpty())
-                .filter(member -> member.learner() && isReady(view, member))
-                .map(member -> new Advice(Level.TIP, "The learner " + member.shownName()
-                        + " has caught up, but it still has no vote.", "Promote it.",
-                        List.of("member promote " + member.hexId()), Advice.MEMBERS));
-    }
-
-    private static boolean isReady(ClusterView view, MemberView learner) {
-        OptionalLong lag = view.lag(learner);
-        long index = learner.status().map(StatusResponse::getRaftIndex).orElse(0L);
-        return lag.isPresent() && index >= READY * (index + lag.getAsLong());
+        return Promotions.awaited(evidence.view()).stream()
+                .filter(learner -> learner.level() == Verdict.Level.HEALTHY)
+                .map(learner -> Advice.of(Level.WARNING, learner));
     }
 
     static Stream<Advice> leaderChanges(Evidence evidence) {
@@ -92,7 +79,7 @@ final class ClusterRules {
                     Level.WARNING, member.shownName() + " has seen " + Math.round(changes)
                             + " leader changes in " + Text.duration(hours * HOUR_S) + ".",
                     "Look for slow disks, a busy CPU or a slow network, or raise"
-                            + " --election-timeout.", Advice.MEMBERS));
+                            + " --election-timeout.", Topic.ELECTIONS));
         });
     }
 
@@ -106,7 +93,7 @@ final class ClusterRules {
                             + name(evidence.view(), peer) + " takes "
                             + Text.millis(seconds.get(peer) / probes.get(peer)) + ".",
                             "Set --heartbeat-interval to at least that time, and --election-timeout"
-                                    + " to ten times as much.", Advice.MEMBERS));
+                                    + " to ten times as much.", Topic.ELECTIONS));
         });
     }
 
@@ -122,7 +109,7 @@ final class ClusterRules {
                     Math.round(slow) + (slow == 1 ? " watcher" : " watchers") + " of "
                             + member.shownName() + (slow == 1 ? " gets" : " get") + " events late.",
                     "Their clients read slower than the keys change: watch fewer keys, or let the"
-                            + " clients process events in the background.", ""));
+                            + " clients process events in the background.", Topic.SLOW_WATCHERS));
         });
     }
 
@@ -134,7 +121,7 @@ final class ClusterRules {
                                 + " is full, so new connections wait or are closed.",
                                 "Stop the client that holds them. The member's log names the"
                                         + " limit, or the address with the most connections.",
-                                "")));
+                                Topic.CONNECTIONS)));
     }
 
     static Stream<Advice> openFiles(Evidence evidence) {
@@ -147,7 +134,7 @@ final class ClusterRules {
                                     + " open files and connections of "
                                     + Math.round(most.getAsDouble()) + " that it may have.",
                             "Raise the limit of open files (ulimit -n, or LimitNOFILE of the"
-                                    + " service).", ""));
+                                    + " service).", Topic.CONNECTIONS));
         });
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 import kv.client.metrics.Scrape;
 
 /// Checks whether the other members have room for the clients of a member that stops. Stateless.
@@ -57,7 +58,7 @@ final class FailoverRules {
                 + " % of its room for " + resource + ".",
                 "A single user may be refused from " + SINGLE_USER_PERCENT + " % on. Give each"
                         + " member " + remedy + "; see docs/memory.md#connections-and-watchers.",
-                "");
+                Topic.ROOM_FOR_CLIENTS);
     }
 
     /// Leaves out members without these metrics, such as etcd and earlier releases.

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 import kv.client.metrics.Scrape;
 import kv.client.quota.StoreRoom;
 
@@ -50,7 +51,8 @@ public final class QuotaRules {
             return Stream.empty();
         }
         return warning("Quotas are not enforced by " + String.join(", ", names) + ".",
-                "Clients of etcd and of kvd up to 0.7.0 can exceed a quota. Upgrade such members.");
+                "Clients of etcd and of kvd up to 0.7.0 can exceed a quota. Upgrade such members.",
+                Topic.PREFIX_QUOTAS);
     }
 
     static Stream<Advice> invalidDefinitions(Evidence evidence) {
@@ -62,7 +64,8 @@ public final class QuotaRules {
             return Stream.empty();
         }
         return warning(count + (count == 1 ? " quota definition is" : " quota definitions are")
-                + " invalid and ignored.", "Read the reason, then set or remove the quota:");
+                + " invalid and ignored.", "Read the reason, then set or remove the quota:",
+                Topic.PREFIX_QUOTAS);
     }
 
     /// Only voters count, because a member without a vote limits nobody's writes.
@@ -74,7 +77,7 @@ public final class QuotaRules {
         double sumBytes = evidence.metrics().values().stream()
                 .mapToDouble(QuotaRules::enforcedSumBytes).max().orElse(0);
         return StoreRoom.shortage(sumBytes, storeBytes).stream()
-                .flatMap(sentence -> warning(sentence, StoreRoom.REMEDY));
+                .flatMap(sentence -> warning(sentence, StoreRoom.REMEDY, Topic.PREFIX_QUOTAS));
     }
 
     private static double enforcedSumBytes(Scrape scrape) {
@@ -100,7 +103,8 @@ public final class QuotaRules {
         int moreCount = percents.size() - MAX_NAMED_PREFIXES;
         return warning("Prefixes near or at their quota: " + fullest
                 + (moreCount > 0 ? " and " + moreCount + " more." : "."),
-                "Delete keys there, or raise the quota. Other prefixes are not affected.");
+                "Delete keys there, or raise the quota. Other prefixes are not affected.",
+                Topic.FULL_PREFIX);
     }
 
     private static void addNearlyFull(Scrape scrape, String resource, Map<String, Long> percents) {
@@ -115,8 +119,8 @@ public final class QuotaRules {
         });
     }
 
-    private static Stream<Advice> warning(String sentence, String remedy) {
+    private static Stream<Advice> warning(String sentence, String remedy, Topic topic) {
         return Stream.of(
-                new Advice(Advice.Level.WARNING, sentence, remedy, List.of("quota list"), "space"));
+                new Advice(Advice.Level.WARNING, sentence, remedy, List.of("quota list"), topic));
     }
 }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import kv.api.report.ClientTlsReport;
 import kv.client.advice.Advice.Level;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 import kv.client.members.MemberFigures;
 import kv.client.metrics.Scrape;
 import kv.net.Url;
@@ -42,13 +43,14 @@ final class SecurityRules {
                 "A certificate of " + String.join(", ", end.getValue()) + end.getKey(),
                 "Replace the files; the server reads them again by itself. If kvd init has made"
                         + " them, use kvd init renew, or kvd init authority if their authority"
-                        + " expires too.", Advice.MEMBERS));
+                        + " expires too.", Topic.EXPIRY));
     }
 
     static Stream<Advice> callerCertificate(Evidence evidence) {
         return evidence.callerExpiry().flatMap(expiry -> nearEnd(evidence, expiry)).stream()
                 .map(end -> Advice.of(Level.WARNING, "Your own certificate" + end,
-                        "Get a new one. If kvd init has made it, use kvd init renew.", ""));
+                        "Get a new one. If kvd init has made it, use kvd init renew.",
+                        Topic.EXPIRY));
     }
 
     /// Whether a member has TLS but does not tell when its certificates end, as etcd does not.
@@ -75,7 +77,7 @@ final class SecurityRules {
                 .limit(1).map(scrape -> new Advice(Level.WARNING,
                         "Authentication is off although --root-password-file is set.",
                         "The flag changes only a new or just restored cluster. Turn authentication"
-                                + " on, or remove the flag.", ENABLE_AUTH, Advice.ACCESS));
+                                + " on, or remove the flag.", ENABLE_AUTH, Topic.AUTHENTICATION));
     }
 
     /// Other clusters may rely on certificates alone, as under kubeadm. But `kvd init` also issues
@@ -86,7 +88,8 @@ final class SecurityRules {
         }
         return Stream.of(Advice.of(Level.WARNING, "Authentication is off, so every certificate"
                 + " from kvd init may read and change all keys.",
-                "Run admin/enable-auth in the folder that kvd init has written.", Advice.ACCESS));
+                "Run admin/enable-auth in the folder that kvd init has written.",
+                Topic.AUTHENTICATION));
     }
 
     /// All members must agree, because one that lags may not have applied `auth enable` yet.
@@ -104,14 +107,14 @@ final class SecurityRules {
                 : Stream.of(new Advice(Level.WARNING, "Everybody who reaches " + members
                         + " over the network may read and change all keys.",
                         "Create the user root with the role root, then turn authentication on.",
-                        ENABLE_AUTH, Advice.ACCESS));
+                        ENABLE_AUTH, Topic.AUTHENTICATION));
     }
 
     static Stream<Advice> readableTraffic(Evidence evidence) {
         String members = names(evidence, "http");
         return members.isEmpty() ? Stream.empty() : Stream.of(Advice.of(Level.TIP,
                 "Clients send keys, values and passwords to " + members + " without encryption.",
-                "Set --cert-file and --key-file, and use https:// URLs.", ""));
+                "Set --cert-file and --key-file, and use https:// URLs.", Topic.TLS));
     }
 
     static Stream<Advice> unusedBoringSsl(Evidence evidence) {
@@ -131,7 +134,8 @@ final class SecurityRules {
                         + " P-256 or P-384 key, and the key usage digitalSignature or no key usage."
                         + " Certificates from kvd init and kubeadm do. BoringSSL refuses all"
                         + " others, and clients that offer only the key exchange X448. To keep"
-                        + " Java's TLS and hide this tip, set --tls-provider=auto.", ""));
+                        + " Java's TLS and hide this tip, set --tls-provider=auto.",
+                Topic.BORINGSSL));
     }
 
     private static String names(Evidence evidence, String scheme) {

@@ -1,9 +1,11 @@
 package kv.client.advice;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 import kv.client.metrics.Scrape;
 
 /// Reports the resources that a member has recently refused to clients, and its overloads. These
@@ -30,11 +32,12 @@ final class ShortageRules {
             Evidence evidence, MemberView member, String kind, Scrape metrics) {
         String example = holder(evidence, member, kind)
                 .map(call -> " One of them was " + call + ".").orElse("");
-        return Advice.of(Advice.Level.WARNING, member.shownName() + " was overloaded in the last"
+        return new Advice(Advice.Level.WARNING, member.shownName() + " was overloaded in the last"
                 + " ten minutes, and had no time for some " + kind + "." + example
                 + (kind.equals("writes") ? refusedWrites(metrics) : ""),
                 "Find the busiest client and limit it, or add capacity; see"
-                        + " docs/recovery.md#a-member-is-overloaded.", "kvsh top --clients");
+                        + " docs/recovery.md#a-member-is-overloaded.",
+                List.of("top --clients"), Topic.OVERLOAD);
     }
 
     private static String refusedWrites(Scrape metrics) {
@@ -61,6 +64,6 @@ final class ShortageRules {
         return Advice.of(Advice.Level.WARNING, member.shownName() + " has refused " + resource
                 + " for lack of room in the last ten minutes." + holder,
                 "Stop the client that leaks " + resource + ", or add capacity; see"
-                        + " docs/memory.md#connections-and-watchers.", "");
+                        + " docs/memory.md#connections-and-watchers.", Topic.ROOM_FOR_CLIENTS);
     }
 }

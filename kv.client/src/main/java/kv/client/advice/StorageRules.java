@@ -8,6 +8,7 @@ import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.text.SizeText;
 import kv.client.advice.Advice.Level;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 import kv.client.members.MemberFigures;
 import kv.client.metrics.Buckets;
 import kv.client.metrics.Scrape;
@@ -40,15 +41,14 @@ final class StorageRules {
                             + member.shownName() + " takes more than "
                             + Text.millis(sync.getAsDouble()) + "; at most 10 ms is good.",
                             "Use a faster disk, or one that no other program writes to.",
-                            Advice.MEMBERS));
+                            Topic.SLOW_DISK));
         });
     }
 
     /// Damage, and a continuous backup that is behind or fails.
     static Stream<Advice> unsafeData(Evidence evidence) {
-        return evidence.findings().safety().concerns().stream().map(concern -> new Advice(
-                Level.WARNING, concern.sentence(), concern.advice(), concern.commands(),
-                Advice.MEMBERS));
+        return evidence.findings().safety().concerns().stream()
+                .map(concern -> Advice.of(Level.WARNING, concern));
     }
 
     /// Counts calls of `Snapshot`, which `snapshot save` and backup tools make.
@@ -70,7 +70,7 @@ final class StorageRules {
                         + Text.duration(shortest) + ".",
                         "Save one every day, and keep it on another machine. kvd can also back up"
                                 + " continuously, with --backup-url.",
-                        List.of("snapshot save backup.db"), Advice.MAINTENANCE));
+                        List.of("snapshot save backup.db"), Topic.SNAPSHOTS));
     }
 
     /// A member reports its memory as full only when not even the smallest put fits.
@@ -86,10 +86,10 @@ final class StorageRules {
                     + " % of the memory for it.";
             return Optional.of(member.learner()
                     ? Advice.of(level, usage + " This learner stops if the data does not fit.",
-                            "Restart it with more memory (--memory-limit).", Advice.MEMBERS)
+                            "Restart it with more memory (--memory-limit).", Topic.DATA_MEMORY)
                     : new Advice(level, usage + " Writes fail if they do not fit.",
                             "Add memory, or delete keys and remove the key history:",
-                            List.of("compact now"), Advice.MAINTENANCE));
+                            List.of("compact now"), Topic.DATA_MEMORY));
         });
     }
 
@@ -100,7 +100,7 @@ final class StorageRules {
                         + " compacted. Writes fail when it has used up the quota.",
                         "Start the members with --auto-compaction-mode=space (only kvd) or"
                                 + " --auto-compaction-retention. Or remove all history once:",
-                        List.of("compact now"), Advice.MAINTENANCE))).limit(1);
+                        List.of("compact now"), Topic.COMPACTION))).limit(1);
     }
 
     private static boolean growsWithoutCompaction(Scrape metrics) {
@@ -128,7 +128,7 @@ final class StorageRules {
                                     + " million revisions.",
                             "Remove it once, or regularly with --auto-compaction-retention. kvd can"
                                     + " keep as much as fits, with --auto-compaction-mode=space.",
-                            List.of("compact now"), Advice.MAINTENANCE));
+                            List.of("compact now"), Topic.COMPACTION));
         });
     }
 
@@ -139,7 +139,7 @@ final class StorageRules {
                                 + SizeText.brief(status.getDbSize() - status.getDbSizeInUse())
                                 + " of unused space.", "Release it; etcd stops for this time.",
                                 List.of("defrag --endpoints " + member.clientUrls().stream()
-                                        .findFirst().orElse("URL")), Advice.MAINTENANCE)));
+                                        .findFirst().orElse("URL")), Topic.DEFRAGMENTATION)));
     }
 
     private static boolean isMostlyUnused(StatusResponse status) {

@@ -17,6 +17,7 @@ import kv.api.report.TrustReport.LostRevocations;
 import kv.api.report.TrustReport.Port;
 import kv.api.report.TrustReport.Revocations;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 
 /// Rules that compare whom the members admit, and that report lost revocations. All findings are
 /// warnings. Stateless.
@@ -124,13 +125,13 @@ final class TrustRules {
         if (parts.isEmpty()) {
             return Stream.empty();
         }
-        return Stream.of(warning("Revocations have disappeared from the lists: "
-                + String.join("; ", parts),
+        return Stream.of(Advice.of(Advice.Level.WARNING, "Revocations have disappeared from the"
+                + " lists: " + String.join("; ", parts) + ".",
                 "A member that has not seen them would admit these certificates."
                         + " Install the newest revocation list (CRL). If an old copy of the folder"
                         + " of kvd init was used, see Keep one working copy in docs/security.md."
                         + " Only if the change is intended, run kvsh auth "
-                        + TrustReport.ACCEPT_CALL + "."));
+                        + TrustReport.ACCEPT_CALL + ".", Topic.LOST_REVOCATIONS));
     }
 
     /// If all members got the same invalid list, no comparison shows that the list has no effect.
@@ -225,6 +226,6 @@ final class TrustRules {
     }
 
     private static Advice warning(String finding, String remedy) {
-        return Advice.of(Advice.Level.WARNING, finding + ".", remedy, "");
+        return Advice.of(Advice.Level.WARNING, finding + ".", remedy, Topic.TRUST);
     }
 }

@@ -67,14 +67,24 @@ public record ClusterView(
                 .filter(MemberView::isSilent).toList();
     }
 
+    /// The silent members that have run before.
+    public List<MemberView> lostMembers() {
+        return silentMembers().stream().filter(member -> !member.hasNotStarted()).toList();
+    }
+
     /// The members that respond, but refuse the caller's token.
     public List<MemberView> membersWithoutLogin() {
         return members.stream().filter(MemberView::lostLogin).toList();
     }
 
+    /// The number of voting members.
+    public long voters() {
+        return members.stream().filter(member -> !member.learner()).count();
+    }
+
     /// The number of voting members that must respond, so that the cluster works.
     public long quorum() {
-        return members.stream().filter(member -> !member.learner()).count() / 2 + 1;
+        return voters() / 2 + 1;
     }
 
     /// The number of voting members that have returned their status.
@@ -91,8 +101,7 @@ public record ClusterView(
         if (member.learning().isPresent()) {
             return member.learning().get().state();
         }
-        if (member.name().isEmpty() && member.clientUrls().isEmpty()
-                && member.status().isEmpty()) {
+        if (member.hasNotStarted()) {
             return "not started";
         }
         if (member.silence().isPresent()) {

@@ -67,6 +67,11 @@ public record MemberView(
         return name.isEmpty() ? hexId() : name;
     }
 
+    /// Whether the member was added, and has never told the cluster its name and its URLs.
+    boolean hasNotStarted() {
+        return name.isEmpty() && clientUrls.isEmpty() && status.isEmpty();
+    }
+
     /// Whether the member has refused the caller's token, as it does after a restart.
     public boolean lostLogin() {
         return silence.equals(Optional.of(ErrorCode.INVALID_AUTH_TOKEN.text()));

@@ -87,16 +87,17 @@ public record QuorumDiagnosis(List<Finding> findings) {
         if (!names(State.HAS_LEADER).isEmpty()) {
             return new Verdict(Level.CONCERN, "The cluster has a leader."
                     + (alone.isEmpty() ? "" : " Cut off from it: " + alone + ".") + others,
-                    "Try again at " + names(State.HAS_LEADER) + ".", List.of());
+                    "Try again at " + names(State.HAS_LEADER) + ".", List.of(), Topic.MEMBER_DOWN);
         }
         if (alone.isEmpty()) {
             return new Verdict(Level.DOWN, "No member tells its state." + others,
-                    "Check whether the members run or hang, and their logs.", List.of());
+                    "Check whether the members run or hang, and their logs.", List.of(),
+                    Topic.MEMBER_DOWN);
         }
         return new Verdict(Level.DEGRADED,
                 "There is no leader: logins, reads and writes need a quorum, and fail." + others,
                 "Start the members that are down, until more than half of all run. " + Verdict.LOST,
-                List.of());
+                List.of(), Topic.LOST_QUORUM);
     }
 
     private String lags() {

@@ -48,7 +48,8 @@ public record ReplicaLag(double seconds) {
                 concerns.add(new Verdict(Verdict.Level.CONCERN,
                         lag.get().sentence(member.shownName()),
                         "A failover to this replica would lose the writes that it lacks. Check its"
-                                + " log, its disk and its link to the leader.", List.of()));
+                                + " log, its disk and its link to the leader.", List.of(),
+                        Topic.REPLICA_LAG));
             }
         }
         return concerns;

@@ -17,7 +17,9 @@ import kv.client.call.Handshakes;
 /// @param sentence describes the state for the operator
 /// @param advice the next safe step; empty if there is nothing to do
 /// @param commands of kvsh that carry out the advice, in this order
-public record Verdict(Level level, String sentence, String advice, List<String> commands) {
+/// @param topic where to act, and where to read more
+public record Verdict(
+        Level level, String sentence, String advice, List<String> commands, Topic topic) {
 
     /// The last resort after the loss of the quorum.
     static final String LOST = "Only if they are permanently lost, stop the survivor and run"
@@ -43,8 +45,8 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         DOWN
     }
 
-    private Verdict(Level level, String sentence, String advice) {
-        this(level, sentence, advice, List.of());
+    private Verdict(Level level, String sentence, String advice, Topic topic) {
+        this(level, sentence, advice, List.of(), topic);
     }
 
     /// Describes the most severe problem of the cluster.
@@ -60,7 +62,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             return List.of(new Verdict(Level.DOWN,
                     "The server is not reachable: " + view.silence().get() + ".",
                     Handshakes.hasFailed(view.silence().get())
-                            ? "" : "Check whether it is running, and its log."));
+                            ? "" : "Check whether it is running, and its log.", Topic.MEMBER_DOWN));
         }
         List<Verdict> faults = new ArrayList<>();
         membership(view, faults);
@@ -71,6 +73,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             reads(view, faults);
             voterReads(view, faults);
             silentMembers(view, faults);
+            unstartedMembers(view, faults);
             faults.addAll(ReplicaLag.concerns(view));
         }
         unchecked(view, faults);
@@ -78,6 +81,8 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         VersionMix.concern(view).ifPresent(faults::add);
         space(view, faults);
         lostLogins(view, faults);
+        Promotions.awaited(view).stream().filter(one -> one.level() == Level.CONCERN)
+                .forEach(faults::add);
         return faults;
     }
 
@@ -87,7 +92,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                     + " cluster: " + String.join("; ", view.checks().differentLists()) + ".",
                     "Clients get different data from them. Check the endpoints. If a member has"
                             + " founded a cluster of its own, stop it, and replace it as"
-                            + " docs/recovery.md describes."));
+                            + " docs/recovery.md describes.", Topic.REPLACEMENT));
         }
     }
 
@@ -99,7 +104,8 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         if (!members.isEmpty()) {
             faults.add(new Verdict(Level.DEGRADED, "Reads and writes fail at " + members
                     + ", whose data a majority contradicts.", "Send clients to the other members."
-                    + " Before you replace any, see Members differ in docs/recovery.md."));
+                    + " Before you replace any, see Members differ in docs/recovery.md.",
+                    Topic.DIFFERENT_DATA));
         }
     }
 
@@ -108,7 +114,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             faults.add(new Verdict(Level.DEGRADED,
                     "Linearizable reads fail at " + withReasons(view.checks().failedReads()) + ".",
                     "If this lasts, check the log and the disk there, and the connections to the"
-                            + " other members."));
+                            + " other members.", Topic.MEMBER_DOWN));
         }
     }
 
@@ -118,7 +124,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             faults.add(new Verdict(Level.CONCERN, "The cluster has a leader. Unchecked: "
                     + withReasons(view.checks().unchecked()) + ".",
                     "Ask as root, with an endpoint for each member. After a timeout, check"
-                            + " whether writes work."));
+                            + " whether writes work.", Topic.HEALTH));
         }
     }
 
@@ -139,7 +145,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                     silent.isEmpty() ? "If this lasts, check that the members reach each other."
                             : "Start at least " + missingVoters(view) + " of them. Until then, kvsh"
                                     + " get, ls and export can read from a survivor with"
-                                    + " --consistency s. " + LOST));
+                                    + " --consistency s. " + LOST, Topic.LOST_QUORUM));
         }
     }
 
@@ -152,7 +158,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             faults.add(new Verdict(Level.DEGRADED,
                     "Members have different data (alarm CORRUPT): requests fail.",
                     "Compare the hashes, then replace the member that differs.",
-                    List.of("endpoint hashkv --cluster")));
+                    List.of("endpoint hashkv --cluster"), Topic.DIFFERENT_DATA));
         }
         if (has(view, "NOSPACE")) {
             faults.add(onlyFullVoter(view).map(full -> noSpaceAt(full, view)).orElse(noSpace()));
@@ -163,7 +169,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                 .ifPresent(error -> faults.add(new Verdict(Level.DEGRADED,
                         "Writes fail, reads work: " + error.substring(NO_MEMORY.length()) + ".",
                         "After deleting keys that are not needed, remove the key history:",
-                        List.of("compact now"))));
+                        List.of("compact now"), Topic.DATA_MEMORY)));
     }
 
     /// The voter that has raised `NOSPACE`, if other voters respond and have room.
@@ -185,11 +191,11 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                 .flatMap(member -> member.status().stream())
                 .anyMatch(status -> status.getDbSizeQuota() == quotaBytes)) {
             return new Verdict(Level.DEGRADED, sentence, "Raise its --quota-backend-bytes, or free"
-                    + " space. " + noSpace().advice(), noSpace().commands());
+                    + " space. " + noSpace().advice(), noSpace().commands(), Topic.NO_SPACE);
         }
         return new Verdict(Level.DEGRADED, sentence, "No other voter reports a full quota. Restart "
                 + full.shownName() + " with a higher --quota-backend-bytes, then clear the alarm:",
-                List.of("alarm disarm"));
+                List.of("alarm disarm"), Topic.NO_SPACE);
     }
 
     /// The verdict if the space quota is used up.
@@ -199,7 +205,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                 "In kvsh, du --history shows what takes the space. Members of kvd with"
                         + " --auto-compaction-mode=space compact by themselves. To write again now,"
                         + " delete values that are not needed, then remove the key history and"
-                        + " clear the alarm:", List.of("reclaim"));
+                        + " clear the alarm:", List.of("reclaim"), Topic.NO_SPACE);
     }
 
     private static boolean has(ClusterView view, String kind) {
@@ -211,23 +217,42 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         view.read().failure().filter(failure -> !MemberProbe.refusesCaller(failure))
                 .ifPresent(failure -> faults.add(new Verdict(Level.DEGRADED,
                         "A linearizable read failed: " + failure + ".",
-                        "Check that more than half of the voting members run.")));
+                        "Check that more than half of the voting members run.",
+                        Topic.LOST_QUORUM)));
     }
 
     private static void silentMembers(ClusterView view, List<Verdict> faults) {
-        List<MemberView> silent = view.silentMembers();
+        List<MemberView> silent = view.lostMembers();
         if (silent.isEmpty()) {
             return;
         }
-        boolean last = view.respondingVoters() == view.quorum();
-        String effect = !faults.isEmpty() ? "" : " Reads and writes still work"
-                + (last ? "; if one more voting member fails, they stop." : ".");
+        String effect = effect(view, faults);
         boolean someRun = faults.isEmpty() && view.respondingVoters() < view.quorum()
                 && silent.stream().noneMatch(member -> member.lacksTls()
                         || Handshakes.hasFailed(member.silence().orElseThrow()));
         faults.add(new Verdict(Level.CONCERN, "Not reachable: " + names(silent) + "." + effect,
                 someRun ? "A quorum responds, so they are unchecked, but not all down. Name"
-                        + " addresses that reach them from here in --endpoints." : advice(silent)));
+                        + " addresses that reach them from here in --endpoints." : advice(silent),
+                Topic.MEMBER_DOWN));
+    }
+
+    private static void unstartedMembers(ClusterView view, List<Verdict> faults) {
+        for (MemberView member : view.silentMembers()) {
+            if (member.hasNotStarted()) {
+                faults.add(new Verdict(Level.CONCERN, "The new member " + member.shownName()
+                        + " has not started yet." + effect(view, faults),
+                        "Start it" + (member.learner() ? " and then promote it" : "") + ", or"
+                                + " remove it. The console's page Members has its start command.",
+                        Topic.MEMBERSHIP));
+            }
+        }
+    }
+
+    /// What missing members mean for clients; empty after a fault that has said so.
+    private static String effect(ClusterView view, List<Verdict> faults) {
+        boolean last = view.respondingVoters() == view.quorum();
+        return !faults.isEmpty() ? "" : " Reads and writes still work"
+                + (last ? "; if one more voting member fails, they stop." : ".");
     }
 
     /// The stuck joins that [#of] does not describe, because another problem comes first. That is
@@ -242,7 +267,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
             member.learning().filter(join -> join.state().equals("stuck")).ifPresent(join ->
                     faults.add(new Verdict(Level.CONCERN, member.shownName() + " cannot finish its"
                             + " join: " + join.obstacle() + ".",
-                            "Next: " + join.nextStep() + ".")));
+                            "Next: " + join.nextStep() + ".", Topic.JOIN)));
         }
         return faults;
     }
@@ -251,7 +276,7 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         if (!view.membersWithoutLogin().isEmpty()) {
             faults.add(new Verdict(Level.CONCERN, "Your login is not known at "
                     + names(view.membersWithoutLogin()) + ": a member loses it in a restart.",
-                    "Log out and in again, to see the state of all members."));
+                    "Log out and in again, to see the state of all members.", Topic.LOGINS));
         }
     }
 
@@ -303,11 +328,11 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
         if (member.learner()) {
             return new Verdict(Level.CONCERN, sentence,
                     "Check the free disk space of this learner, and raise its"
-                            + " --quota-backend-bytes.");
+                            + " --quota-backend-bytes.", Topic.NO_SPACE);
         }
         return new Verdict(Level.CONCERN, sentence,
                 "Remove the key history and release the space, or raise --quota-backend-bytes.",
-                noSpace().commands());
+                noSpace().commands(), Topic.NO_SPACE);
     }
 
     static boolean isFull(MemberView member) {
@@ -321,6 +346,6 @@ public record Verdict(Level level, String sentence, String advice, List<String> 
                 ? "Healthy. One member (" + leader + "), no alarms."
                 : "Healthy. " + view.members().size() + " members, " + leader
                         + " leads, no alarms.";
-        return new Verdict(Level.HEALTHY, sentence + ReplicaLag.sentences(view), "");
+        return new Verdict(Level.HEALTHY, sentence + ReplicaLag.sentences(view), "", Topic.HEALTH);
     }
 }

@@ -34,7 +34,7 @@ final class VersionMix {
                         + EtcdReleases.newestVersion() + ", so each kvd member keeps the cluster"
                         + " version from rising. To finish the upgrade, remove kvd's replicas, and"
                         + " give its voters back to etcd; see docs/moving.md#going-back.",
-                List.of()));
+                List.of(), heldBack ? Topic.NEWER_ETCD : Topic.UPGRADE));
     }
 
     private static List<String> versions(ClusterView view, Predicate<MemberView> counts) {

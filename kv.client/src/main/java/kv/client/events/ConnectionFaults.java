@@ -4,6 +4,7 @@ import java.util.List;
 import kv.api.report.LostMembersReport;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 import kv.client.cluster.Verdict;
 import kv.client.local.MemberCalls;
 
@@ -30,7 +31,8 @@ public final class ConnectionFaults {
         return sentences.isEmpty() ? List.of() : List.of(new Verdict(Verdict.Level.CONCERN,
                 String.join("\n", sentences.stream().distinct().sorted().toList()),
                 "Older connections still carry the cluster, and a restart would end them. Correct"
-                        + " the cause first; new certificates need no restart.", List.of()));
+                        + " the cause first; new certificates need no restart.", List.of(),
+                Topic.PEER_CONNECTIONS));
     }
 
     private static String sentence(String member, LostMembersReport.Fault fault, ClusterView view) {

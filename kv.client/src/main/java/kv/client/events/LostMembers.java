@@ -25,7 +25,7 @@ public record LostMembers(Map<Long, Instant> downSince) {
     /// Asks only the members that have just returned their status, and only if some other member
     /// has not.
     public static LostMembers read(MemberCalls calls, ClusterView view, InstantSource clock) {
-        if (view.silentMembers().isEmpty()) {
+        if (view.lostMembers().isEmpty()) {
             return UNKNOWN;
         }
         try {
@@ -42,7 +42,7 @@ public record LostMembers(Map<Long, Instant> downSince) {
 
     private static Map<Long, Instant> times(
             LostMembersReport report, ClusterView view, Instant now) {
-        return view.silentMembers().stream()
+        return view.lostMembers().stream()
                 .filter(member -> report.lostMs().containsKey(member.hexId()))
                 .collect(Collectors.toMap(MemberView::id,
                         member -> now.minusMillis(report.lostMs().get(member.hexId()))));

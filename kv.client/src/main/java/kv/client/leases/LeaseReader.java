@@ -1,6 +1,5 @@
 package kv.client.leases;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import kv.api.KvException;
@@ -18,30 +17,22 @@ import kv.client.call.Caller;
 /// @param caller makes the calls
 public record LeaseReader(Caller caller) {
 
-    /// A part of the leases.
-    ///
-    /// @param total the number of leases that match
-    /// @param leases the first of them, those with the least time first
-    public record Page(int total, List<LeaseView> leases) {
-    }
-
     private record Asked(long id, AwaitedReply<LeaseTimeToLiveResponse> reply) {
     }
 
-    /// Lists the first leases with their keys and the time that they have left. It requests each
-    /// of them, in parallel, so `limit` should be small.
+    /// The IDs of all leases.
     ///
-    /// @param digits what their ids in hexadecimal must contain
-    /// @throws KvException if the leases cannot be listed
-    public Page first(int limit, String digits) {
-        List<LeaseStatus> all = caller.ask(LeaseService.class, LeaseService::leaseLeases,
+    /// @throws KvException if the user may not read the keys of one of them
+    List<Long> ids() {
+        return caller.ask(LeaseService.class, LeaseService::leaseLeases,
                 LeaseLeasesRequest.getDefaultInstance()).getLeasesList().stream()
-                .filter(lease -> Long.toHexString(lease.getID()).contains(digits)).toList();
-        List<Asked> asked = all.stream().limit(limit)
-                .map(lease -> ask(lease.getID(), true)).toList();
-        return new Page(all.size(), asked.stream().map(LeaseReader::view)
-                .filter(lease -> !lease.expired())
-                .sorted(Comparator.comparing(LeaseView::remainingSeconds)).toList());
+                .map(LeaseStatus::getID).toList();
+    }
+
+    /// Reads leases with their keys. It requests all in parallel, so they should be few.
+    List<LeaseView> leases(List<Long> ids) {
+        List<Asked> asked = ids.stream().map(id -> ask(id, true)).toList();
+        return asked.stream().map(this::view).toList();
     }
 
     /// Reads one lease with its keys.
@@ -71,7 +62,7 @@ public record LeaseReader(Caller caller) {
                 LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build()));
     }
 
-    private static LeaseView view(Asked asked) {
+    private LeaseView view(Asked asked) {
         try {
             LeaseTimeToLiveResponse lease = asked.reply().await();
             return new LeaseView(asked.id(), lease.getGrantedTTL(), lease.getTTL(),
@@ -80,7 +71,9 @@ public record LeaseReader(Caller caller) {
             if (refusal.status() != StatusCode.PERMISSION_DENIED) {
                 throw refusal;
             }
-            return new LeaseView(asked.id(), 0, 0, List.of(), Optional.of(refusal.getMessage()));
+            LeaseTimeToLiveResponse times = ask(asked.id(), false).reply().await();
+            return new LeaseView(asked.id(), times.getGrantedTTL(), times.getTTL(), List.of(),
+                    Optional.of(refusal.getMessage()));
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// @param grantedSeconds the time that a renewal gives it
 /// @param remainingSeconds the time until it expires; negative if it has expired
 /// @param keys the keys that are deleted with it
-/// @param refusal the reason if the user may not read the lease; the other values are then unknown
+/// @param refusal the reason if the user may not read all its keys; some are then missing
 public record LeaseView(long id, long grantedSeconds, long remainingSeconds,
         List<ByteString> keys, Optional<String> refusal) {
 

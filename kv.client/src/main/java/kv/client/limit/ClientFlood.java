@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kv.api.text.SizeText;
+import kv.client.cluster.Topic;
 import kv.client.cluster.Verdict;
 import kv.client.traffic.ClientTraffic;
 
@@ -80,6 +81,6 @@ public record ClientFlood(ClientLimit.Subject subject, ClientTraffic.Row row, do
                         + " %s a second.", subject, 100 * loadFraction, row.requests(),
                 SizeText.binary((long) totalBytesPerSecond())),
                 "If that is not intended, limit it:",
-                List.of(suggestedLimit().setCommand()));
+                List.of(suggestedLimit().setCommand()), Topic.FLOOD);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import kv.api.report.BackupReport;
 import kv.api.text.GoDuration;
+import kv.client.cluster.Topic;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
 import kv.client.local.MemberCalls;
@@ -107,12 +108,14 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
                     "Check the speed of the target, and " + writer() + "'s log.");
         }
         if (revision > 0 && !cleanUpError.isEmpty()) {
-            return concern("The backup is current, and only its clean-up fails: " + state + ".",
+            return new Verdict(Level.CONCERN,
+                    "The backup is current, and only its clean-up fails: " + state + ".",
                     "Expired pieces stay at the target. Allow deletions, or see Write-once buckets"
-                            + " in docs/backup.md: " + cleanUpError);
+                            + " in docs/backup.md: " + cleanUpError,
+                    List.of(), Topic.BACKUP_CLEAN_UP);
         }
         return new Verdict(Level.HEALTHY, "Backup: " + state + "." + readBackSentence(), "",
-                List.of());
+                List.of(), Topic.BACKUP);
     }
 
     private String writer() {
@@ -146,6 +149,6 @@ public record BackupStatus(boolean writing, Optional<Duration> age, Duration max
     }
 
     private static Verdict concern(String sentence, String advice) {
-        return new Verdict(Level.CONCERN, sentence, advice, List.of());
+        return new Verdict(Level.CONCERN, sentence, advice, List.of(), Topic.BACKUP);
     }
 }

@@ -12,6 +12,7 @@ import kv.api.report.IntegrityReport;
 import kv.api.text.SizeText;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
 import kv.client.local.MemberAnswer;
@@ -76,19 +77,19 @@ public record DataSafety(
         } else if (report.contradicted()) {
             found.add(new Verdict(Level.CONCERN, "A majority contradicts the data of " + member
                     + ", so it serves no data.", "Replace it. If its data is the right one, see"
-                    + " Members differ in docs/recovery.md.", List.of()));
+                    + " Members differ in docs/recovery.md.", List.of(), Topic.DIFFERENT_DATA));
         }
         if (report.trusted()) {
             found.add(new Verdict(Level.CONCERN, "An operator trusts the data of " + member
                     + ", whatever the others have.", "Make it the leader, and replace the members"
                     + " that differ from it. This ends when a majority agrees after a compaction.",
-                    List.of()));
+                    List.of(), Topic.DIFFERENT_DATA));
         }
         dataMismatch(report).ifPresent(found::add);
         if (report.logDamaged()) {
             found.add(new Verdict(Level.CONCERN, "The log of " + member + " is damaged, so it may"
                     + " not start again.", "Replace it, or save a snapshot if it is the only"
-                    + " member.", List.of()));
+                    + " member.", List.of(), Topic.REPLACEMENT));
         }
         diskShortage(member, report).ifPresent(found::add);
         return found;
@@ -99,7 +100,8 @@ public record DataSafety(
                 .filter(missing -> missing > 0).map(missing -> new Verdict(Level.CONCERN,
                         "The disk of " + member + " lacks " + SizeText.brief(missing)
                                 + " for freeing deleted data, so it may fill up.",
-                        "Enlarge the disk, or remove other files from it.", List.of()));
+                        "Enlarge the disk, or remove other files from it.", List.of(),
+                        Topic.SMALL_DISK));
     }
 
     private static Optional<Verdict> dataMismatch(IntegrityReport report) {
@@ -107,10 +109,11 @@ public record DataSafety(
         String at = " at revision " + report.revision() + ".";
         return Optional.of(report.majority()
                 ? new Verdict(Level.CONCERN, "The data of " + members + " differs from that of the"
-                        + " others" + at, "Remove it, and add it again without data.", List.of())
+                        + " others" + at, "Remove it, and add it again without data.", List.of(),
+                        Topic.DIFFERENT_DATA)
                 : new Verdict(Level.CONCERN, "The data of " + members + " differs" + at,
                         "No majority agrees. Compare all members:",
-                        List.of("endpoint hashkv --cluster")))
+                        List.of("endpoint hashkv --cluster"), Topic.DIFFERENT_DATA))
                 .filter(verdict -> !members.isEmpty());
     }
 

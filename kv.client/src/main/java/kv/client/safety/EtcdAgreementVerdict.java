@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import kv.api.report.EtcdAgreement;
+import kv.client.cluster.Topic;
 import kv.client.cluster.Verdict;
 import kv.client.cluster.Verdict.Level;
 
@@ -23,13 +24,14 @@ final class EtcdAgreementVerdict {
         if (!contradicted) {
             return agreement.disputed()
                     ? new Verdict(Level.CONCERN, evidence.strip(), "Compare all members:",
-                            List.of("endpoint hashkv --cluster"))
-                    : new Verdict(Level.HEALTHY, evidence.strip(), "", List.of());
+                            List.of("endpoint hashkv --cluster"), Topic.DIFFERENT_REPLICA)
+                    : new Verdict(Level.HEALTHY, evidence.strip(), "", List.of(),
+                            Topic.DIFFERENT_REPLICA);
         }
         return new Verdict(Level.CONCERN, "The data of " + member + " differs from that of most"
                 + " voters, so it serves no data. " + evidence.strip(), "Keep a copy of its data"
                 + " directory, and replace it. See If the replica differs in docs/trial.md.",
-                List.of());
+                List.of(), Topic.DIFFERENT_REPLICA);
     }
 
     private static Instant time(long unixMs) {

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import kv.api.report.IntegrityReport;
 import kv.api.report.KeyDifference;
+import kv.client.cluster.Topic;
 import kv.client.cluster.Verdict;
 
 /// Joins the members' reports of different live keys into one verdict. Stateless.
@@ -34,7 +35,7 @@ final class KeyDifferenceVerdict {
         }
         return Optional.of(new Verdict(Verdict.Level.CONCERN, "The members have different data: "
                 + describePairs(differences) + ". " + describeSides(differences.getFirst()),
-                ADVICE, List.of()));
+                ADVICE, List.of(), Topic.DIFFERENT_DATA));
     }
 
     /// Names each pair once, although both of its members report the pair. The member that differs

@@ -5,6 +5,7 @@ import java.util.Optional;
 import kv.api.report.JoinStatusReport;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 import kv.client.cluster.Verdict;
 import kv.client.local.MemberCalls;
 
@@ -29,6 +30,6 @@ public final class WrongClusterCheck {
                 Verdict.Level.CONCERN, member + " has not joined cluster " + id
                         + ", which its --join names, because it has the data of this one.",
                 "Correct --join. Or, to join that cluster, stop " + member + " and move its data"
-                        + " directory away.", List.of()));
+                        + " directory away.", List.of(), Topic.JOIN));
     }
 }

@@ -57,24 +57,34 @@ public record FolderSpaceUsage(Folder total, List<Folder> folders, boolean hasMo
     /// @param progress receives the bytes that were added up so far
     /// @throws KvException if the server refuses
     public static FolderSpaceUsage read(Caller caller, Scope scope, LongConsumer progress) {
+        return read(caller, scope, List.of(KeyRange.prefix(scope.prefix())), progress);
+    }
+
+    /// Like [#read(Caller, Scope, LongConsumer)], for some parts of the prefix.
+    ///
+    /// @param parts ranges that do not overlap, such as those that a user may read
+    public static FolderSpaceUsage read(
+            Caller caller, Scope scope, List<KeyRange> parts, LongConsumer progress) {
         Sums sums = new Sums(scope, progress);
         ChangeCounts histories = new ChangeCounts(MAX_COUNTED_KEYS);
-        PastEvents events = new PastEvents(caller, KeyRange.prefix(scope.prefix()), 0);
-        events.read(1, true, event -> {
-            ByteString key = event.getKv().getKey();
-            long bytes = bytes(event.getPrevKv())
-                    + (event.getType() == Event.EventType.DELETE ? key.size() : 0);
-            if (bytes > 0) {
-                histories.add(key, bytes);
-                sums.add(new Folder(key, 0, 0, bytes));
-            }
-        });
         var largest = new LargestKeys(TOP_KEY_COUNT);
-        new PagedRange(KeySpace.of(caller), scope.prefix(), events.lastRevision())
-                .forEachRemaining(one -> {
-                    sums.add(new Folder(one.getKey(), 1, bytes(one), 0));
-                    largest.add(one);
-                });
+        for (KeyRange part : parts) {
+            PastEvents events = new PastEvents(caller, part, 0);
+            events.read(1, true, event -> {
+                ByteString key = event.getKv().getKey();
+                long bytes = bytes(event.getPrevKv())
+                        + (event.getType() == Event.EventType.DELETE ? key.size() : 0);
+                if (bytes > 0) {
+                    histories.add(key, bytes);
+                    sums.add(new Folder(key, 0, 0, bytes));
+                }
+            });
+            new PagedRange(KeySpace.of(caller), part, events.lastRevision())
+                    .forEachRemaining(one -> {
+                        sums.add(new Folder(one.getKey(), 1, bytes(one), 0));
+                        largest.add(one);
+                    });
+        }
         return new FolderSpaceUsage(sums.total, List.copyOf(sums.folders.values()),
                 sums.hasMoreFolders, histories.top(TOP_KEY_COUNT), largest.sizes());
     }

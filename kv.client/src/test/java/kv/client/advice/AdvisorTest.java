@@ -18,6 +18,7 @@ import kv.client.advice.Advice.Level;
 import kv.client.cluster.ClusterView;
 import kv.client.cluster.LearnerState;
 import kv.client.cluster.MemberView;
+import kv.client.cluster.Topic;
 import kv.client.cluster.Verdict;
 import kv.client.metrics.Scrape;
 import kv.client.safety.BackupStatus;
@@ -177,11 +178,21 @@ class AdvisorTest {
                 Optional.empty(),
                 Optional.of(new LearnerState(
                         "replica", "", "", OptionalLong.empty(), Optional.empty())));
-        Evidence evidence =
-                evidence(List.of(voter(1, LOCAL), replica, ready, late), Optional.empty());
-        assertAdvice(Level.TIP, "The learner m171", evidence);
-        assertEquals(List.of("member promote ab"),
-                Advisor.advise(evidence).getFirst().commands());
+        List<Advice> warnings = ClusterHealth.of(evidence(
+                List.of(voter(1, LOCAL), replica, ready, late), Optional.empty())).warnings();
+        assertEquals(List.of("It has caught up. If it is meant to vote, promote it:",
+                        "If it is meant to vote, promote it when it has caught up:"),
+                warnings.stream().map(Advice::remedy).toList());
+        assertEquals(List.of("member promote ab"), warnings.getFirst().commands());
+    }
+
+    @Test
+    void aClusterThatNeedsAPromotionIsNotHealthyAndSaysSoOnce() {
+        Evidence evidence = evidence(List.of(voter(1, LOCAL), voter(2, LOCAL),
+                member(3, true, LOCAL, STATUS)), Optional.empty());
+        assertEquals(Verdict.Level.CONCERN, ClusterHealth.of(evidence).verdict().level());
+        assertAdvice(Level.WARNING, "The learner m3 waits for its promotion. Until then, the 2"
+                + " voting members survive no failure.", evidence);
     }
 
     @Test
@@ -259,7 +270,8 @@ class AdvisorTest {
         List<MemberView> open = List.of(voter(1, "http://db.example:2379"), voter(2, REMOTE),
                 voter(3, "unix:///run/kvd"));
         List<Advice> found = Advisor.advise(evidence(open, Optional.of(false)));
-        assertEquals(List.of("access", ""), found.stream().map(Advice::page).toList());
+        assertEquals(List.of(Topic.AUTHENTICATION, Topic.TLS),
+                found.stream().map(Advice::topic).toList());
         assertTrue(found.getFirst().sentence().contains("who reaches m1, m2 over"));
         assertTrue(found.getLast().sentence().contains("passwords to m1 without encryption"));
     }
@@ -341,8 +353,8 @@ class AdvisorTest {
                 member(2, false, LOCAL, STATUS.toBuilder().setDbSizeQuota(1_000).build()),
                 voter(3, LOCAL),
                 member(4, true, LOCAL, STATUS.toBuilder().setDbSizeQuota(10).build()));
-        assertEquals(List.of(), ClusterHealth.of(
-                evidence(members, Optional.empty(), metrics.formatted(0))).warnings());
+        assertEquals(List.of(), QuotaRules.noRoomInStore(
+                evidence(members, Optional.empty(), metrics.formatted(0))).toList());
         assertEquals("The prefix quotas add up to 801 bytes, which is more than 80 % of the"
                 + " storage quota of 1000 bytes.",
                 ClusterHealth.of(evidence(members, Optional.empty(), metrics.formatted(1)))
@@ -363,7 +375,8 @@ class AdvisorTest {
         assertEquals("A certificate of m1 has expired.", ClusterHealth.of(local(
                 "kvd_tls_certificate_expiry_timestamp_seconds{port=\"client\"} 9"))
                 .verdict().sentence());
-        var fault = new Verdict(Verdict.Level.CONCERN, "No new connections.", "", List.of());
+        var fault = new Verdict(Verdict.Level.CONCERN, "No new connections.", "", List.of(),
+                Topic.PEER_CONNECTIONS);
         var findings = new MemberFindings(
                 DataSafety.UNKNOWN, List.of(fault), Map.of(), Map.of(), Map.of(), Map.of());
         assertEquals(fault, health(local(), findings, Optional.empty()).verdict());

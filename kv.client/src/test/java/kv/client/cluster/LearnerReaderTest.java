@@ -117,7 +117,8 @@ class LearnerReaderTest implements ClientSession {
     void onlyAStuckJoinIsAConcern() {
         assertEquals(List.of(), Verdict.faults(view(running(1), running(2), nameless(0xa))));
         assertEquals(new Verdict(Verdict.Level.CONCERN, "m3 cannot finish its join: m7 is down.",
-                "Next: start it.", List.of()), Verdict.of(view(running(1), running(3))));
+                "Next: start it.", List.of(),
+                Topic.JOIN), Verdict.of(view(running(1), running(3))));
     }
 
     @Test

@@ -68,6 +68,16 @@ class VerdictTest {
     }
 
     @Test
+    void aMemberThatHasNotStartedIsNotLost() {
+        var added = new MemberView(0xd, "", true, List.of(), Optional.empty(), Optional.of("new"));
+        ClusterView view = view(List.of(member(1, "3.7.1", 1), member(2, "3.7.1", 1), added));
+        assertEquals(List.of("The new member d has not started yet. Reads and writes still work; if"
+                        + " one more voting member fails, they stop."),
+                Verdict.faults(view).stream().map(Verdict::sentence).toList());
+        assertTrue(Verdict.of(view).advice().startsWith("Start it and then promote it"));
+    }
+
+    @Test
     void doesNotAdviseStartingAMemberThatHangs() {
         for (String reason : List.of("context deadline exceeded", "tls: handshake timed out")) {
             var hung = new MemberView(3, "m3", false, List.of("http://127.0.0.1:1"),

@@ -11,6 +11,7 @@ import kv.api.StatusCode;
 import kv.client.audit.AuditTrail;
 import kv.client.audit.PrefixDeletion;
 import kv.client.cluster.ClusterView;
+import kv.client.cluster.Topic;
 import kv.client.cluster.Verdict;
 import kv.client.history.RevisionPeriod;
 import kv.client.keys.KeySpace;
@@ -52,7 +53,8 @@ final class LoadStatus {
         } catch (KvException refusal) {
             return refusal.status() != StatusCode.PERMISSION_DENIED ? List.of()
                     : List.of(new Verdict(Verdict.Level.HEALTHY, "Unchecked: floods, limits and"
-                            + " deleted prefixes, which only root may see.", "", List.of()));
+                            + " deleted prefixes, which only root may see.", "", List.of(),
+                            Topic.HEALTH));
         } catch (CommandFailure _) {
             return List.of();
         }
@@ -65,7 +67,7 @@ final class LoadStatus {
                 .map(found -> new Verdict(Verdict.Level.HEALTHY, found.sentence(),
                         "If that was a mistake, undo it before the next compaction:",
                         List.of(RevertCommandLine.ofPrefix(place, found.prefix(),
-                                RevisionPeriod.of(found.entry().revision())))));
+                                RevisionPeriod.of(found.entry().revision()))), Topic.DELETED_KEYS));
     }
 
     /// Lists all commands together, so that they can be pasted at once.
@@ -74,7 +76,7 @@ final class LoadStatus {
                 missing.stream().map(one -> "warning: " + one.sentence())
                         .collect(Collectors.joining("\n")),
                 MissingLimit.REMEDY,
-                missing.stream().map(one -> one.limit().setCommand()).toList()));
+                missing.stream().map(one -> one.limit().setCommand()).toList(), Topic.RATE_LIMITS));
     }
 
     private static Optional<Verdict> limits(ClusterLimits limits) {
@@ -85,6 +87,6 @@ final class LoadStatus {
         return names.isEmpty() ? Optional.empty() : Optional.of(new Verdict(Verdict.Level.HEALTHY,
                 "Limited: " + names.stream().limit(MAX_NAMED_LIMITS)
                         .collect(Collectors.joining(", ")) + more + ".",
-                "", List.of("limit list")));
+                "", List.of("limit list"), Topic.RATE_LIMITS));
     }
 }

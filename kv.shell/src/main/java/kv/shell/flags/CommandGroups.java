@@ -17,7 +17,7 @@ public final class CommandGroups {
             new Group("Keys", "get put del edit txn watch"),
             new Group("Folders", "ls tree find cd pwd cp mv export import"),
             new Group("History", "log diff revert compaction"),
-            new Group("Leases and locks", "lease lock elect"),
+            new Group("Leases and locks", "lease lock elect locks"),
             new Group("Load and space",
                     "top monitor stat latency slow limit quota du bigkeys check"),
             new Group("Cluster", "status advice events member endpoint alarm move-leader defrag"

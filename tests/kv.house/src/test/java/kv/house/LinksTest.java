@@ -11,10 +11,10 @@ class LinksTest {
 
     /// Matches a relative Markdown link. The groups are the file and the anchor.
     private static final Pattern LINK = Pattern.compile("]\\(([^):#\\s]*)(?:#([^)]+))?\\)");
-    /// Matches a manual page that a message names. The groups are the optional section and the page
-    /// in "see SECTION in docs/PAGE".
+    /// Matches a manual page that a message names. The groups are the optional section, the page
+    /// and the optional anchor in "see SECTION in docs/PAGE#ANCHOR".
     private static final Pattern PAGE = Pattern.compile(
-            "(?:[Ss]ee \"?([A-Z][\\w ]*)\"? in )?(?<![\\w/])(docs/[\\w/-]+\\.md)");
+            "(?:[Ss]ee \"?([A-Z][\\w ]*)\"? in )?(?<![\\w/])(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
 
     @Test
     void linksOfMarkdownFilesLeadToAFileAndAHeading() {
@@ -39,7 +39,8 @@ class LinksTest {
             for (MatchResult named : PAGE.matcher(text).results().toList()) {
                 Path page = Repository.root().resolve(named.group(2));
                 findings.addIf(!Files.exists(page)
-                        || named.group(1) != null && !hasHeading(page, anchor(named.group(1))),
+                        || named.group(1) != null && !hasHeading(page, anchor(named.group(1)))
+                        || named.group(3) != null && !hasHeading(page, named.group(3)),
                         Repository.name(file) + ": " + named.group());
             }
         }

@@ -15,6 +15,7 @@ public final class AnalysisCommands {
     public static List<Object> all(Invocation kvsh) {
         return List.of(new UsageCommand(kvsh), new BigKeysCommand(kvsh), new TopCommand(kvsh),
                 new StatCommand(kvsh), new LatencyCommand(kvsh), new MonitorCommand(kvsh),
-                new SlowCommand(kvsh), new AuditCommand(kvsh), new EventsCommand(kvsh));
+                new SlowCommand(kvsh), new AuditCommand(kvsh), new EventsCommand(kvsh),
+                new LocksCommand(kvsh));
     }
 }

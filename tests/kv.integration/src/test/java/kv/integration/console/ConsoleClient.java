@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 
 /// Calls the console's API with one cookie. Single quotes in JSON stand for double ones.
 public final class ConsoleClient {
@@ -79,6 +80,16 @@ public final class ConsoleClient {
         JsonObject now = value(key);
         return change("keys/save", "{'key':'%s','value':'%s','modified':%s}".formatted(
                 key, value, now.isEmpty() ? 0 : now.get("modified"))).get("revision").getAsLong();
+    }
+
+    /// Writes a key with a lease through the JSON gateway of a member, which takes keys of locks.
+    void putLeased(URI member, String key, String value, long lease) {
+        change(member.resolve("/v3/kv/put").toString(), "{'key':'%s','value':'%s','lease':'%d'}"
+                .formatted(base64(key), base64(value), lease));
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /// The value of a key; empty if there is none.

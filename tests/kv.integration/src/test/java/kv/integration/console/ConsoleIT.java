@@ -116,14 +116,14 @@ class ConsoleIT {
         tab.enter("#urls", console.toString());
         tab.shows("dialog", "Add second as a learner?");
         tab.click("Confirm");
-        tab.shows("#command", "--name second --initial-advertise-peer-urls " + console);
+        tab.shows("#starts pre", "--name second --initial-advertise-peer-urls " + console);
         String id = at("tr:has([data-role='not started'])").getAttribute("data-key");
         tab.assertAdapts();
 
         open("advice");
         tab.shows("#findings", id);
         tab.assertAdapts();
-        at("#findings li:has-text('" + id + "') a").click();
+        at("#findings li:has-text('" + id + "') a[href=members]").click();
         tab.click("Remove " + id);
         confirm("from the cluster?", id);
         tab.shows("#done", "is no longer a member");
@@ -365,7 +365,7 @@ class ConsoleIT {
         open("space");
         tab.click("Add a quota");
         tab.fill("dialog [name=prefix]", "/<b>/");
-        tab.enter("dialog [name=bytes]", "2 gb");
+        tab.enter("dialog [name=bytes]", "2 GiB");
         tab.shows("#quota-review", "The prefix quotas add up to 2.0 GiB");
         tab.click("Change the quota of /<b>/");
         assertThat(at("dialog [name=bytes]")).hasValue("2GiB");
@@ -659,8 +659,8 @@ class ConsoleIT {
         tab.click("Log out");
         tab.fill("dialog [name=username]", "ann");
         tab.enter("dialog [name=password]", "ann-password");
-        tab.shows("#fault", "Your user may not do this");
-        assertThat(at("#leases")).isHidden();
+        tab.shows("#more", "Only the leases of keys that you may read");
+        assertThat(at("#leases")).not().containsText("/b/c");
         assertThat(at("nav [href=access]")).isHidden();
         tab.open(url);
         tab.shows("#read-note", "your user may not test it");

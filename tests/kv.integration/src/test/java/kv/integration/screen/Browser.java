@@ -6,10 +6,13 @@ import com.microsoft.playwright.BrowserType.LaunchOptions;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.ClientCertificate;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import kv.harness.ExternalProgram;
+import kv.harness.PemCertificate;
 
 /// A browser on the PATH, driven by Playwright, which downloads nothing. Used by one thread.
 public final class Browser implements AutoCloseable {
@@ -48,7 +51,18 @@ public final class Browser implements AutoCloseable {
 
     /// Opens an empty tab with its own cookies. It accepts self-signed certificates.
     public Tab tab() {
-        Page page = browser.newPage(new NewPageOptions().setIgnoreHTTPSErrors(true));
+        return tab(new NewPageOptions());
+    }
+
+    /// Like [#tab()], with a certificate that it presents to one site.
+    public Tab tab(URI site, PemCertificate own) {
+        return tab(new NewPageOptions().setClientCertificates(List.of(
+                new ClientCertificate("https://" + site.getAuthority())
+                        .setCertPath(own.file()).setKeyPath(own.keyFile()))));
+    }
+
+    private Tab tab(NewPageOptions options) {
+        Page page = browser.newPage(options.setIgnoreHTTPSErrors(true));
         page.setDefaultTimeout(LIMIT_MS);
         return new Tab(page);
     }

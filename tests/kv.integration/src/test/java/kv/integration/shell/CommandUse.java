@@ -61,7 +61,7 @@ record CommandUse(String name, String arguments, Probe startProbe, Probe progres
     /// The uses of the commands that only kvsh has.
     static final List<CommandUse> KVSH_ONLY_USES = List.of(
             of("ls", "{key}/"), of("tree", "{key}/"), of("cd", "{key}/"), of("pwd", ""),
-            of("find", "{key}"),
+            of("find", "{key}"), of("locks", "{key}/"),
             of("cp", "{key}/k {key}/copy"), of("mv", "{key}/k {key}/copy"),
             of("export", "{key}/ {folder}/keys"), of("import", "{folder}/.export"),
             of("diff", "{key}/k {key}/taken/0"), of("log", "{key}/k"), of("log, folder", "{key}/"),
