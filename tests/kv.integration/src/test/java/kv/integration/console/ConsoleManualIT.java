@@ -44,7 +44,7 @@ class ConsoleManualIT {
             URI console = member.consoleUrl().resolve("/");
             HttpResponse<String> index = follow(get(console), "manual/docs/README.md");
             HttpResponse<String> page = follow(index, "reference/proxies.md");
-            assertTrue(index.body().contains("<table>"), index.body());
+            assertTrue(index.body().contains("<table "), index.body());
             assertTrue(page.body().contains(" id=\"the-console-behind-nginx\""), page.body());
             follow(page, "../../../frame/manual.css");
             assertEquals("image/webp", get(index.uri().resolve("console/keys-dark.webp"))
