@@ -46,8 +46,10 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
     /// @param revision the revision at the start, for the parameter `replaceUpTo`
     /// @param wrote whether the change has written anything
     /// @param tooLargeToUndo whether the change has too many keys for `keys/undo`
+    /// @param undoShare its share of the keys that `keys/undo` can remember for one action, which
+    ///     may consist of several imports
     record Copied(long created, long replaced, long same, long kept, List<OutcomeGroup> groups,
-            long revision, boolean wrote, boolean tooLargeToUndo) {
+            long revision, boolean wrote, boolean tooLargeToUndo, double undoShare) {
     }
 
     BulkWrite(Visit visit, Masks masks, Journals journals, Journal journal) {
@@ -88,7 +90,8 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
         return new Copied(counts.count(Outcome.CREATED), counts.count(Outcome.REPLACED),
                 counts.count(Outcome.SAME), counts.count(Outcome.KEPT), groups.list(),
                 firstReadRevision, hasWritten,
-                isPreview() ? plannedJournalBytes > Journal.MAX_BYTES : !journal.isComplete());
+                isPreview() ? plannedJournalBytes > Journal.MAX_BYTES : !journal.isComplete(),
+                (double) plannedJournalBytes / Journal.MAX_BYTES);
     }
 
     private boolean isPreview() {

@@ -28,8 +28,9 @@ import kv.client.values.PartCount;
 /// The call that puts the keys of an uploaded file, like `kvsh import`. Stateless.
 public final class ImportCall {
 
-    /// The member holds the file in its memory. The page has the same limit, in `bulk.js`.
-    private static final int MAX_FILE_BYTES = 2 << 20;
+    /// The member holds the file in its memory. This fits into a request as base64, and has room
+    /// for a binary value of the default maximum size. `parts.js` splits a larger export.
+    private static final int MAX_FILE_BYTES = 3_000_000;
     /// A record is parsed into a tree, in which an element of 2 bytes takes about 80.
     private static final int MAX_JSON_ELEMENTS = 200_000;
 
@@ -45,7 +46,7 @@ public final class ImportCall {
     /// The call `keys/import`.
     public static Call of(Masks masks, Journals journals) {
         return BulkWrite.call("keys/import", "Puts the keys of an export, or of `get -w json`.")
-                .needs("file", Type.VALUE, "The content of the file, at most 2 MiB.")
+                .needs("file", Type.VALUE, "The content of the file, at most 3 MB.")
                 .takes("permanent", Type.BOOLEAN, "Whether to put all keys without a lease.")
                 .takes("applyTtl", Type.BOOLEAN, "Whether a key with a field ttl expires after that"
                         + " time. A file with such a field needs this parameter or `permanent`.")
@@ -77,7 +78,7 @@ public final class ImportCall {
 
     private static void checkSize(ByteString file) {
         if (file.size() > MAX_FILE_BYTES) {
-            throw new Refusal(413, "The file is larger than 2 MiB. Use kvsh import.");
+            throw new Refusal(413, "The file is larger than 3 MB. Use kvsh import.");
         }
         if (PartCount.ofJsonElements(file) > MAX_JSON_ELEMENTS) {
             throw new Refusal(413,

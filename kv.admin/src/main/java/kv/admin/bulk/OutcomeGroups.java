@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import kv.admin.frame.Blob;
 import kv.client.keys.KeyOutcomeCounts;
 
@@ -29,6 +30,12 @@ final class OutcomeGroups<E extends Enum<E> & KeyOutcomeCounts.Worded> {
         if (counts.add(outcome) <= MAX_NAMED_KEYS) {
             namedKeys.computeIfAbsent(outcome, absent -> new ArrayList<>()).add(Blob.of(key));
         }
+    }
+
+    /// Counts keys whose names are unknown, and lists where they begin.
+    void addUnlisted(E outcome, ByteString start, long keyCount) {
+        add(outcome, start);
+        LongStream.range(1, keyCount).forEach(unnamed -> counts.add(outcome));
     }
 
     KeyOutcomeCounts<E> counts() {

@@ -24,7 +24,7 @@ import kv.client.undo.UndoEffect;
 
 /// The call that undoes a copy, a rename, an import or a deletion. An instance collects the result
 /// of one request, on its thread.
-public final class UndoCall {
+public final class UndoCall implements ActionUndo.Effects {
 
     private static final int MAX_FOLDERS = 50;
 
@@ -51,6 +51,10 @@ public final class UndoCall {
     record Undone(long changed, long skipped, List<Folder> folders, List<OutcomeGroup> groups) {
     }
 
+    /// @param known whether the console still has the journal of a change
+    record Known(boolean known) {
+    }
+
     private UndoCall(Separator separator, Journal journal, boolean preview) {
         this.separator = separator;
         this.journal = journal;
@@ -67,6 +71,13 @@ public final class UndoCall {
                 .returns(Undone.class, visit -> run(visit, journals));
     }
 
+    /// The call `keys/undoable`.
+    public static Call known(Journals journals) {
+        return Call.read("keys/undoable", "Says whether keys/undo still knows a change.")
+                .needs(Journals.PARAMETER, Type.STRING, "The name that the change was given.")
+                .returns(Known.class, visit -> new Known(journals.find(visit).isPresent()));
+    }
+
     private static Undone run(Visit visit, Journals journals) {
         Journal journal = journals.find(visit).orElseThrow(() -> unknownAction(visit));
         boolean preview = visit.values().flag("preview");
@@ -74,7 +85,7 @@ public final class UndoCall {
                 new UndoCall(CopyCalls.separator(visit).orElse(Separator.SLASH), journal, preview);
         try {
             new ActionUndo(KeySpace.of(visit.cluster()), ChangeSource.of(visit.patientCluster()),
-                    journal, new LeaseReader(visit.cluster())::exists, preview, result::add).run();
+                    journal, new LeaseReader(visit.cluster())::exists, preview, result).run();
         } catch (KvException refusal) {
             throw preview || result.keysByFolder.isEmpty() ? refusal : new UnfinishedChange(
                     refusal, "undo", result.groups.counts(), "To continue, undo again.");
@@ -93,12 +104,19 @@ public final class UndoCall {
                     .setKey(ByteString.copyFromUtf8(Journals.PARAMETER)).setCountOnly(true)
                     .build());
         }
-        return new Refusal(410, "This console knows no writes of that change. It may have written"
-                + " nothing, still run, or be too large or too old. The page History shows what"
-                + " has changed.");
+        return new Refusal(410, "This console knows no writes of that change. The console may have"
+                + " restarted, or the change may still run, have written nothing, or be too large"
+                + " or too old. The page History shows what has changed.");
     }
 
-    private void add(UndoEffect effect, ByteString key) {
+    @Override
+    public void acceptUnlisted(UndoEffect effect, ByteString start, long keyCount) {
+        nextPosition += (int) keyCount;
+        groups.addUnlisted(effect, start, keyCount);
+    }
+
+    @Override
+    public void accept(UndoEffect effect, ByteString key) {
         int position = nextPosition++;
         if (effect == UndoEffect.CHANGED && journal.wasUndone(position)) {
             return; // by an interrupted run of this undo

@@ -25,14 +25,22 @@ public record Blob(Optional<String> text, Optional<String> base64, int bytes, bo
         return of(bytes, bytes.size());
     }
 
-    /// Creates a blob with at most `limit` bytes.
+    /// Creates a blob with at most `limit` bytes. A text is cut between two characters.
     public static Blob of(ByteString bytes, int limit) {
         boolean cut = bytes.size() > limit;
-        ByteString shown = cut ? bytes.substring(0, limit) : bytes;
         boolean text = bytes.isValidUtf8();
+        int end = Math.min(limit, bytes.size());
+        while (text && cut && isContinuation(bytes.byteAt(end))) {
+            end--;
+        }
+        ByteString shown = bytes.substring(0, end);
         return new Blob(text ? Optional.of(shown.toStringUtf8()) : Optional.empty(),
                 text ? Optional.empty()
                         : Optional.of(Base64.getEncoder().encodeToString(shown.toByteArray())),
                 bytes.size(), cut, ValueForms.kubernetesTitle(bytes));
+    }
+
+    private static boolean isContinuation(byte utf8) {
+        return (utf8 & 0xc0) == 0x80;
     }
 }

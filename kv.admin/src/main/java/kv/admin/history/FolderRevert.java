@@ -5,15 +5,19 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Refusal;
+import kv.admin.frame.TypedNumbers;
 import kv.admin.frame.UnfinishedChange;
 import kv.admin.frame.Visit;
 import kv.api.ErrorCode;
@@ -50,7 +54,8 @@ final class FolderRevert {
     /// @param from the revision to which the revert returns
     /// @param to the last revision that the revert undoes
     /// @param writes the number of keys that the revert writes or deletes
-    record Result(long from, long to, long writes, List<Group> groups) {
+    /// @param leased the number of keys that get their earlier lease back, and expire with it
+    record Result(long from, long to, long writes, long leased, List<Group> groups) {
     }
 
     private FolderRevert() {
@@ -58,9 +63,10 @@ final class FolderRevert {
 
     static Result preview(Visit visit) {
         String typed = visit.values().text("from").strip().replaceFirst("^@", "");
-        long from = RevisionOrTime.parse(typed, zone(visit))
-                .orElseThrow(() -> Refusal.invalid("Type " + RevisionOrTime.FORMS_HELP + "."))
-                .revision(() -> FolderPast.times(visit));
+        long from = TypedNumbers.findWhole(typed).stream().filter(revision -> revision >= 0)
+                .findAny().orElseGet(() -> RevisionOrTime.parse(typed, zone(visit)).orElseThrow(
+                        () -> Refusal.invalid("Type " + RevisionOrTime.FORMS_HELP + "."))
+                        .revision(() -> FolderPast.times(visit)));
         return result(visit, from, RangeRevert::preview);
     }
 
@@ -81,7 +87,8 @@ final class FolderRevert {
                 .mapToLong(Group::keys).sum();
         return new Confirmation(GraveAction.REVERT_KEYS.question(
                 plan.writes() + (plan.writes() == 1 ? " key" : " keys"), plan.from())
-                + (deleted == 0 ? "" : " That deletes " + deleted + "."),
+                + (deleted == 0 ? "" : " That deletes " + deleted + ".")
+                + (plan.leased() == 0 ? "" : " " + plan.leased() + " will expire with a lease."),
                 deleted == 0 ? "" : Long.toString(deleted), List.of());
     }
 
@@ -105,15 +112,24 @@ final class FolderRevert {
 
     private static Result result(
             Visit visit, long from, BiConsumer<RangeRevert, Consumer<RangeRevert.KeyResult>> pass) {
+        // The last answer for each lease, so that the count agrees with what the revert does.
+        Map<Long, Boolean> known = new HashMap<>();
+        LongPredicate leaseExists = id ->
+                known.compute(id, (same, old) -> new LeaseReader(visit.cluster()).exists(id));
+        var leased = new AtomicLong();
         RangeRevert revert = new RangeRevert(KeySpace.of(visit.cluster()),
                 ChangeSource.of(visit.patientCluster()),
                 KeyRange.prefix(visit.values().bytes("prefix")),
                 new RevisionPeriod(from, visit.values().number("to", 0)),
-                new LeaseRestorePolicy(new LeaseReader(visit.cluster())::exists,
-                        visit.values().flag("permanent")), MAX_TXN_OPERATIONS);
+                new LeaseRestorePolicy(leaseExists, visit.values().flag("permanent")),
+                MAX_TXN_OPERATIONS);
         Map<Effect, Long> counts = new EnumMap<>(Effect.class);
         Map<Effect, List<Blob>> named = new EnumMap<>(Effect.class);
         pass.accept(revert, outcome -> {
+            if (outcome.effect().writes() && outcome.now().getLease() == 0
+                    && known.getOrDefault(outcome.earlier().getLease(), false)) {
+                leased.incrementAndGet();
+            }
             if (counts.merge(outcome.effect(), 1L, Long::sum) <= MAX_NAMED_KEYS) {
                 named.computeIfAbsent(outcome.effect(), absent -> new ArrayList<>())
                         .add(Blob.of(outcome.key()));
@@ -121,7 +137,7 @@ final class FolderRevert {
         });
         return new Result(from, revert.period().to(),
                 counts.keySet().stream().filter(Effect::writes).mapToLong(counts::get).sum(),
-                counts.keySet().stream().map(effect ->
+                leased.get(), counts.keySet().stream().map(effect ->
                         new Group(name(effect), counts.get(effect), named.get(effect))).toList());
     }
 

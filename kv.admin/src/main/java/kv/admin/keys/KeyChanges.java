@@ -10,17 +10,22 @@ import kv.admin.frame.Attempt;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Masks;
 import kv.admin.frame.Refusal;
+import kv.admin.frame.TypedNumbers;
+import kv.admin.frame.Values;
 import kv.admin.frame.Visit;
 import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
+import kv.api.pb.etcdserverpb.LeaseGrantRequest;
+import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.api.service.LeaseService;
 import kv.client.history.ChangeSource;
 import kv.client.history.LaterDeletions;
 import kv.client.history.LeaseRestorePolicy;
@@ -46,8 +51,14 @@ record KeyChanges(Masks masks) {
     /// @param current the value of the other change; missing if the key was deleted
     /// @param theirs how it differs from the value that the user saw
     /// @param yours how the user's value differs from it
+    /// @param lease the lease that was granted for the parameter `ttl`, in hex
     record Result(boolean done, long revision, Optional<Value> current, List<Part> theirs,
-            List<Part> yours) implements Attempt {
+            List<Part> yours, Optional<String> lease) implements Attempt {
+
+        Result(boolean done, long revision, Optional<Value> current, List<Part> theirs,
+                List<Part> yours) {
+            this(done, revision, current, theirs, yours, Optional.empty());
+        }
     }
 
     /// @param deleted the number of deleted keys
@@ -56,18 +67,42 @@ record KeyChanges(Masks masks) {
     }
 
     Result save(Visit visit) {
-        ByteString key = visit.values().bytes("key");
-        var put = PutRequest.newBuilder().setKey(key).setValue(visit.values().bytes("value"));
-        if (visit.values().has("lease")) {
-            put.setLease(lease(visit.values().text("lease")));
-        } else {
-            put.setIgnoreLease(visit.values().number("modified", 0) > 0);
+        Values values = visit.values();
+        ByteString key = values.bytes("key");
+        var put = PutRequest.newBuilder().setKey(key).setValue(values.bytes("value"));
+        if (values.has("ttl")) {
+            return saveWithNewLease(visit, put);
         }
+        boolean creates = values.number("modified", 0) == 0;
+        put.setLease(TypedNumbers.leaseId(values.text("lease")))
+                .setIgnoreLease(!creates && !values.has("lease"));
         // An edit that insists after the key's deletion would bring a holder back.
-        if (visit.values().number("modified", 0) == 0
-                && LockKeys.nameOf(key, put.getLease()).isPresent()) {
+        if (creates && LockKeys.nameOf(key, put.getLease()).isPresent()) {
             throw lockRefusal();
         }
+        return put(visit, put.build());
+    }
+
+    /// After an error the lease stays until it expires, because the key may have been written.
+    private Result saveWithNewLease(Visit visit, PutRequest.Builder put) {
+        if (visit.values().has("lease")) {
+            throw Refusal.invalid("Send either lease or ttl, not both.");
+        }
+        long lease = visit.ask(LeaseService.class, LeaseService::leaseGrant, LeaseGrantRequest
+                .newBuilder().setTTL(TypedNumbers.seconds(visit.values().text("ttl"))).build())
+                .getID();
+        Result result = put(visit, put.setLease(lease).build());
+        if (result.done()) {
+            return new Result(true, result.revision(), Optional.empty(), List.of(), List.of(),
+                    Optional.of(Long.toHexString(lease)));
+        }
+        // Without waiting: it has no keys, and may have expired already.
+        visit.cluster().start(LeaseService.class, LeaseService::leaseRevoke,
+                LeaseRevokeRequest.newBuilder().setID(lease).build());
+        return result;
+    }
+
+    private Result put(Visit visit, PutRequest put) {
         return change(visit, RequestOp.newBuilder().setRequestPut(put).build(), put.getValue());
     }
 
@@ -75,15 +110,8 @@ record KeyChanges(Masks masks) {
         return new Refusal(409, "Nothing was changed. " + LockKeys.EXPLANATION);
     }
 
-    private static long lease(String hex) {
-        try {
-            return hex.isEmpty() ? 0 : Long.parseUnsignedLong(hex, 16);
-        } catch (NumberFormatException e) {
-            throw Refusal.invalid("A lease is a hexadecimal number, not " + hex + ".");
-        }
-    }
-
-    /// Writes an earlier value again, with the lease that [LeaseRestorePolicy] chooses.
+    /// Writes an earlier value again. A key that exists keeps its lease, or stays without one. A
+    /// deleted key gets the lease that [LeaseRestorePolicy] chooses.
     Result restore(Visit visit) {
         ByteString key = visit.values().bytes("key");
         KeyValue earlier = at(visit, key, visit.values().number("revision", 0)).orElseThrow(
@@ -93,13 +121,16 @@ record KeyChanges(Masks masks) {
         if (LeaseRestorePolicy.isLock(earlier, now)) {
             throw lockRefusal();
         }
+        if (visit.values().number("modified", 0) > 0) {
+            return put(visit, PutRequest.newBuilder().setKey(key).setValue(earlier.getValue())
+                    .setIgnoreLease(true).build());
+        }
         PutRequest put = new LeaseRestorePolicy(
                 new LeaseReader(visit.cluster())::exists, visit.values().flag("permanent"))
                 .put(earlier, now)
                 .orElseThrow(() -> new Refusal(410, "The lease of this key has ended. It can be"
                         + " restored without one; then it does not expire."));
-        Supplier<Result> write = () ->
-                change(visit, RequestOp.newBuilder().setRequestPut(put).build(), put.getValue());
+        Supplier<Result> write = () -> put(visit, put);
         return visit.values().has("deletion") && now.getModRevision() == 0
                 ? unlessDeletedAgain(visit, key, write) : write.get();
     }

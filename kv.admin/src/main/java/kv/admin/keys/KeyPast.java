@@ -14,9 +14,11 @@ import kv.api.pb.mvccpb.KeyValue;
 import kv.client.history.Change;
 import kv.client.history.KeyHistory;
 import kv.client.history.KeyVersions;
+import kv.client.history.RevisionPeriod;
 import kv.client.history.RevisionTimes;
 import kv.client.history.TimeSpan;
 import kv.client.history.ValueAtRevision;
+import kv.client.keys.KeySpace;
 
 /// Reads values of a key, today's and earlier ones.
 ///
@@ -83,20 +85,30 @@ record KeyPast(Masks masks) {
 
     History history(Visit visit) {
         ByteString key = visit.values().bytes("key");
-        if (!visit.values().flag("quick") && !visit.values().has("before")) {
-            KeyHistory all = KeyHistory.read(
-                    visit.session().services(), visit::call, key, MAX_CHANGES);
-            return new History(entries(visit, all.changes().reversed()),
-                    all.omitted(), all.compacted(), false);
+        long last = Math.max(0, visit.values().number("before", 1) - 1);
+        if (visit.values().flag("deletions")
+                || !visit.values().flag("quick") && !visit.values().has("before")) {
+            return withDeletions(visit, key, last);
         }
-        KeyVersions versions = KeyVersions.read(ConsistencyParameter.keys(visit), key,
-                Math.max(0, visit.values().number("before", 1) - 1), MAX_CHANGES);
+        KeyVersions versions =
+                KeyVersions.read(ConsistencyParameter.keys(visit), key, last, MAX_CHANGES);
         List<Entry> entries = entries(visit, versions.values().stream().map(value -> new Change(
                 value.getModRevision(), false, value.getValue(), value.getLease())).toList());
         return new History(entries, versions.end() == KeyVersions.End.LIMIT,
                 versions.end() == KeyVersions.End.COMPACTION && !entries.isEmpty()
                         ? entries.getLast().revision() : 0,
                 versions.end() == KeyVersions.End.CREATION);
+    }
+
+    /// @param last the last revision to list; 0 for the current one
+    private History withDeletions(Visit visit, ByteString key, long last) {
+        if (last > 0 && KeyVersions.at(KeySpace.of(visit.cluster()), key, last).isEmpty()) {
+            return new History(List.of(), false, last + 1, false);
+        }
+        KeyHistory all = KeyHistory.readPage(
+                visit.patientCluster(), key, new RevisionPeriod(0, last), MAX_CHANGES);
+        return new History(entries(visit, all.changes().reversed()),
+                all.omitted(), all.compacted(), false);
     }
 
     private List<Entry> entries(Visit visit, List<Change> changes) {

@@ -38,11 +38,11 @@ public final class KeysArea {
     public Area area() {
         return Area.of("keys", "Keys", level(), names(), count(), search(), value(), reveal(),
                 history(), compare(), save(), restore(), delete(), deleteAll(),
-                revision(), download(),
+                revision(), download(), Expiry.call(),
                 Editing.merge(), Editing.checkYaml(), Editing.check(),
                 CopyCalls.copy(masks, journals), CopyCalls.rename(masks, journals),
                 ImportCall.of(masks, journals), ExportCalls.folder(), ExportCalls.selection(),
-                DeleteSelectionCall.of(journals), UndoCall.of(journals));
+                DeleteSelectionCall.of(journals), UndoCall.of(journals), UndoCall.known(journals));
     }
 
     private Call level() {
@@ -122,6 +122,7 @@ public final class KeysArea {
                 .takes("quick", Type.BOOLEAN, "Whether to stop at the key's creation, as with"
                         + " before. Otherwise all changes of the cluster are searched, which"
                         + " needs a quorum.")
+                .takes("deletions", Type.BOOLEAN, "Whether to search all changes even with before.")
                 .takes(ConsistencyParameter.NAME, Type.STRING, ConsistencyParameter.SUMMARY)
                 .takes("times", Type.BOOLEAN, "Whether to ask the members for the times.")
                 .returns(KeyPast.History.class, past::history);
@@ -143,11 +144,14 @@ public final class KeysArea {
                 .needs("modified", Type.INTEGER, MODIFIED)
                 .takes("lease", Type.STRING, "A lease in hex, or empty text for none; if it is"
                         + " missing, the key keeps its lease.")
+                .takes("ttl", Type.STRING, "Instead of lease: a duration such as 90s or 2h, after"
+                        + " which the key expires. It gets a new lease.")
                 .returns(KeyChanges.Result.class, changes::save);
     }
 
     private Call restore() {
-        return Call.change("keys/restore", "Writes an earlier value of a key again.")
+        return Call.change("keys/restore", "Writes an earlier value of a key again. A key that"
+                + " exists keeps its lease, or stays without one.")
                 .needs("key", Type.KEY, "The key.")
                 .needs("revision", Type.INTEGER, "The revision of the earlier value.")
                 .needs("modified", Type.INTEGER, MODIFIED)

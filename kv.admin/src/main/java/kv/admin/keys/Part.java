@@ -12,7 +12,7 @@ import kv.client.values.PartCount;
 ///
 /// @param title the line numbers, as in `diff -u`
 /// @param lines the lines of both values
-record Part(String title, List<Line> lines) {
+public record Part(String title, List<Line> lines) {
 
     private static final int CONTEXT_LINES = 3;
     private static final int MAX_SHOWN_LINES = 10_000;
@@ -21,11 +21,11 @@ record Part(String title, List<Line> lines) {
     /// A line.
     ///
     /// @param kind `same`, `removed` or `added`
-    record Line(String kind, String text) {
+    public record Line(String kind, String text) {
     }
 
     /// Compares two values. The result is empty if they are equal.
-    static List<Part> compare(ByteString from, ByteString to) {
+    public static List<Part> compare(ByteString from, ByteString to) {
         if (from.equals(to)) {
             return List.of();
         }

@@ -6,6 +6,7 @@ import java.util.List;
 import kv.admin.frame.Parameter;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
+import kv.admin.frame.TypedNumbers;
 import kv.admin.frame.Values;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.Compare.CompareResult;
@@ -35,7 +36,8 @@ record Draft(List<Compare> conditions, List<RequestOp> then, List<RequestOp> oth
             new Parameter("key", Type.KEY, true, ""),
             new Parameter("prefix", Type.BOOLEAN, false, ""),
             new Parameter("value", Type.VALUE, false, ""),
-            new Parameter("lease", Type.STRING, false, ""));
+            new Parameter("lease", Type.STRING, false, ""),
+            new Parameter("keepLease", Type.BOOLEAN, false, ""));
 
     /// Reads the parameters `if`, `then` and `else`.
     ///
@@ -64,12 +66,13 @@ record Draft(List<Compare> conditions, List<RequestOp> then, List<RequestOp> oth
         Compare.Builder complete = switch (values.text("target")) {
             case "value" -> condition.setTarget(CompareTarget.VALUE).setValue(value);
             case "version" -> condition.setTarget(CompareTarget.VERSION)
-                    .setVersion(number(value, 10));
+                    .setVersion(number(value));
             case "created" -> condition.setTarget(CompareTarget.CREATE)
-                    .setCreateRevision(number(value, 10));
+                    .setCreateRevision(number(value));
             case "modified" -> condition.setTarget(CompareTarget.MOD)
-                    .setModRevision(number(value, 10));
-            case "lease" -> condition.setTarget(CompareTarget.LEASE).setLease(number(value, 16));
+                    .setModRevision(number(value));
+            case "lease" -> condition.setTarget(CompareTarget.LEASE)
+                    .setLease(TypedNumbers.leaseId(value.toStringUtf8()));
             default -> throw Refusal.invalid("A condition compares value, version, created,"
                     + " modified or lease.");
         };
@@ -83,14 +86,8 @@ record Draft(List<Compare> conditions, List<RequestOp> then, List<RequestOp> oth
         return values.bytes("key");
     }
 
-    private static long number(ByteString text, int radix) {
-        try {
-            return text.isEmpty() ? 0 : radix == 16
-                    ? Long.parseUnsignedLong(text.toStringUtf8(), radix)
-                    : Long.parseLong(text.toStringUtf8(), radix);
-        } catch (NumberFormatException e) {
-            throw Refusal.invalid("\"" + text.toStringUtf8() + "\" is not a number.");
-        }
+    private static long number(ByteString text) {
+        return text.isEmpty() ? 0 : TypedNumbers.whole(text.toStringUtf8());
     }
 
     private static RequestOp operation(Values values) {
@@ -98,9 +95,7 @@ record Draft(List<Compare> conditions, List<RequestOp> then, List<RequestOp> oth
                 : KeyRange.key(key(values));
         var operation = RequestOp.newBuilder();
         RequestOp.Builder complete = switch (values.text("do")) {
-            case "put" -> operation.setRequestPut(PutRequest.newBuilder()
-                    .setKey(key(values)).setValue(values.bytes("value"))
-                    .setLease(number(ByteString.copyFromUtf8(values.text("lease")), 16)));
+            case "put" -> operation.setRequestPut(put(values));
             case "get" -> operation.setRequestRange(keys.request().setLimit(MAX_PAIRS));
             case "delete" -> operation.setRequestDeleteRange(DeleteRangeRequest.newBuilder()
                     .setKey(keys.start()).setRangeEnd(keys.end()));
@@ -109,9 +104,39 @@ record Draft(List<Compare> conditions, List<RequestOp> then, List<RequestOp> oth
         return complete.build();
     }
 
-    /// The transaction for the cluster.
-    TxnRequest request() {
+    private static PutRequest put(Values values) {
+        if (values.flag("keepLease") && values.has("lease")) {
+            throw Refusal.invalid("Send either lease or keepLease, not both.");
+        }
+        return PutRequest.newBuilder().setKey(key(values)).setValue(values.bytes("value"))
+                .setLease(TypedNumbers.leaseId(values.text("lease")))
+                .setIgnoreLease(values.flag("keepLease")).build();
+    }
+
+    /// The transaction as it is written, for a preview.
+    TxnRequest written() {
         return TxnRequest.newBuilder().addAllCompare(conditions).addAllSuccess(then)
                 .addAllFailure(otherwise).build();
+    }
+
+    /// The transaction for the cluster.
+    TxnRequest request() {
+        return new Draft(conditions, then.stream().map(Draft::alsoForNewKey).toList(),
+                otherwise.stream().map(Draft::alsoForNewKey).toList()).written();
+    }
+
+    /// Servers refuse to keep the lease of a key that does not exist. A nested transaction decides
+    /// that in the same step as the write.
+    private static RequestOp alsoForNewKey(RequestOp operation) {
+        PutRequest put = operation.getRequestPut();
+        if (!put.getIgnoreLease()) {
+            return operation;
+        }
+        return RequestOp.newBuilder().setRequestTxn(TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder().setKey(put.getKey()).setCreateRevision(0)
+                        .setTarget(CompareTarget.CREATE).setResult(CompareResult.GREATER))
+                .addSuccess(operation)
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestPut(put.toBuilder().setIgnoreLease(false)))).build();
     }
 }

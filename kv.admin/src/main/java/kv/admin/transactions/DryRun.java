@@ -3,11 +3,14 @@ package kv.admin.transactions;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import kv.admin.frame.Blob;
 import kv.admin.frame.Confirmation;
 import kv.admin.frame.Masks;
 import kv.admin.frame.Refusal;
+import kv.admin.keys.Part;
 import kv.api.pb.etcdserverpb.Compare;
+import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.mvccpb.KeyValue;
@@ -30,7 +33,23 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
     /// @param keys the number of keys that it finds
     /// @param sample the first of them, with their values
     /// @param value the new value of a put
-    record Effect(String what, Blob key, long keys, List<Pair> sample, Optional<Blob> value) {
+    /// @param lease what a put does to the key's lease
+    /// @param parts the lines that a put changes. Only the first operations have them
+    record Effect(String what, Blob key, long keys, List<Pair> sample, Optional<Blob> value,
+            Optional<LeaseChange> lease, List<Part> parts) {
+    }
+
+    /// The lease of a key before and after a put, in hex; empty for none.
+    record LeaseChange(String before, String after) {
+
+        static LeaseChange of(KeyValue now, PutRequest put) {
+            return new LeaseChange(hex(now.getLease()),
+                    hex(put.getIgnoreLease() ? now.getLease() : put.getLease()));
+        }
+
+        private static String hex(long lease) {
+            return lease == 0 ? "" : Long.toHexString(lease);
+        }
     }
 
     /// A key with the beginning of its value.
@@ -46,9 +65,11 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
     static DryRun of(Draft draft, KeySpace keys, Masks masks) {
         draft.conditions().forEach(condition -> checkNotRevealing(condition, masks));
         TxnPreview preview = TxnPreview.of(
-                draft.request(), new TxnPreview.Detail(SAMPLE, true, false), keys::txn);
-        return new DryRun(preview.comparisonsHold(), preview.revision(), preview.steps().stream()
-                .map(step -> effect(step.operation(), step.currentKeys(), masks)).toList());
+                draft.written(), new TxnPreview.Detail(SAMPLE, true, false), keys::txn);
+        List<TxnPreview.Step> steps = preview.steps();
+        return new DryRun(preview.comparisonsHold(), preview.revision(),
+                IntStream.range(0, steps.size())
+                        .mapToObj(i -> effect(steps.get(i), masks, i < SAMPLE)).toList());
     }
 
     /// Comparisons with `<` and `>` would reveal a value byte by byte, without an audit record.
@@ -61,26 +82,31 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
         }
     }
 
-    private static Effect effect(RequestOp operation, RangeResponse found, Masks masks) {
+    private static Effect effect(TxnPreview.Step step, Masks masks, boolean compares) {
+        RequestOp operation = step.operation();
+        RangeResponse found = step.currentKeys();
         List<Pair> sample = found.getKvsList().stream().map(pair -> Pair.of(pair, masks)).toList();
-        return switch (operation.getRequestCase()) {
-            case REQUEST_PUT -> {
-                ByteString value = operation.getRequestPut().getValue();
-                yield new Effect("put", Blob.of(operation.getRequestPut().getKey()),
-                        found.getCount(), sample, Optional.of(Blob.of(value, MAX_PREVIEW_BYTES)));
-            }
-            case REQUEST_DELETE_RANGE -> new Effect("delete",
-                    Blob.of(operation.getRequestDeleteRange().getKey()), found.getCount(), sample,
-                    Optional.empty());
-            default -> new Effect("get", Blob.of(operation.getRequestRange().getKey()),
-                    found.getCount(), sample, Optional.empty());
-        };
+        if (!operation.hasRequestPut()) {
+            boolean deletes = operation.hasRequestDeleteRange();
+            ByteString key = deletes ? operation.getRequestDeleteRange().getKey()
+                    : operation.getRequestRange().getKey();
+            return new Effect(deletes ? "delete" : "get", Blob.of(key), found.getCount(), sample,
+                    Optional.empty(), Optional.empty(), List.of());
+        }
+        PutRequest put = operation.getRequestPut();
+        KeyValue now = sample.isEmpty() ? KeyValue.getDefaultInstance() : found.getKvs(0);
+        return new Effect("put", Blob.of(put.getKey()), found.getCount(), sample,
+                Optional.of(Blob.of(put.getValue(), MAX_PREVIEW_BYTES)),
+                Optional.of(LeaseChange.of(now, put)), compares && !masks.hide(put.getKey())
+                        ? Part.compare(now.getValue(), put.getValue()) : List.of());
     }
 
     /// Asks whether to run the transaction. Users must type the number of deleted keys, if several
     /// are deleted.
     Confirmation confirmation() {
         long puts = effects.stream().filter(effect -> effect.what().equals("put")).count();
+        long leased = effects.stream().flatMap(effect -> effect.lease().stream())
+                .filter(lease -> !lease.before().equals(lease.after())).count();
         long deleted = effects.stream().filter(effect -> effect.what().equals("delete"))
                 .mapToLong(Effect::keys).sum();
         List<String> sample = effects.stream().filter(effect -> effect.what().equals("delete"))
@@ -88,6 +114,7 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
                 .map(pair -> pair.key().text().orElse("(binary key)")).limit(SAMPLE).toList();
         return new Confirmation((holds ? "The conditions hold" : "The conditions do not hold")
                 + " at revision " + revision + ". The transaction writes " + count(puts)
+                + (leased == 0 ? "" : ", changes the lease of " + count(leased) + ",")
                 + " and deletes " + count(deleted) + (deleted > 0 ? ":" : "."),
                 deleted > 1 ? Long.toString(deleted) : "", sample);
     }

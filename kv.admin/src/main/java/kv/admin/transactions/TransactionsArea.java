@@ -16,7 +16,8 @@ import kv.client.keys.KeySpace;
 public record TransactionsArea(Masks masks) {
 
     private static final String OPERATIONS = " Each has do (put, get or delete), key, and depending"
-            + " on it value, lease, or prefix for all keys that begin with key.";
+            + " on it value, lease, or prefix for all keys that begin with key. A put without"
+            + " lease removes the key's lease, unless keepLease is true.";
 
     /// The result of a transaction.
     ///
@@ -63,7 +64,7 @@ public record TransactionsArea(Masks masks) {
 
     private Result result(ResponseOp response) {
         return switch (response.getResponseCase()) {
-            case RESPONSE_PUT -> new Result("put", 1, List.of());
+            case RESPONSE_PUT, RESPONSE_TXN -> new Result("put", 1, List.of());
             case RESPONSE_DELETE_RANGE -> new Result("delete",
                     response.getResponseDeleteRange().getDeleted(), List.of());
             default -> new Result("get", response.getResponseRange().getCount(),

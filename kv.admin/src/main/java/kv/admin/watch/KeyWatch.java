@@ -1,6 +1,7 @@
 package kv.admin.watch;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ final class KeyWatch implements Live {
     private final Masks masks;
     private final long start;
     private final String text;
+    private final boolean sendsAll;
 
     /// One change.
     ///
@@ -41,14 +43,16 @@ final class KeyWatch implements Live {
     /// @param kind `created`, `changed` or `deleted`
     /// @param value the beginning of the new value; without text if it is hidden
     /// @param previous the beginning of the value before; missing unless it was asked for
-    record Change(long revision, String kind, Blob key, Blob value, Optional<Blob> previous) {
+    /// @param matches whether the key or the whole value contains the parameter `text`
+    record Change(long revision, String kind, Blob key, Blob value, Optional<Blob> previous,
+            boolean matches) {
     }
 
     /// Changes that happened together. The first response has none, nor has a report of progress.
     ///
     /// @param revision the revision up to which the page has received all changes
     /// @param count the number of changes; one deletion may cause millions
-    /// @param changes the last 200 of them
+    /// @param changes the last 200 of them, and the last 200 that match
     record Changes(long revision, int count, List<Change> changes) {
     }
 
@@ -58,6 +62,7 @@ final class KeyWatch implements Live {
         Values values = visit.values();
         start = values.number("revision", 0);
         text = values.text("text");
+        sendsAll = values.flag("all");
         KeyRange range = values.has("key") ? KeyRange.key(values.bytes("key"))
                 : KeyRange.prefix(values.bytes("prefix"));
         call = visit.signed(ClientCall.unlimited());
@@ -82,9 +87,22 @@ final class KeyWatch implements Live {
         if (response.getCanceled()) {
             throw refusal(response.getCancelReason());
         }
-        List<Event> events = response.getEventsList().stream().filter(this::matches).toList();
-        return Optional.of(new Changes(received(response), events.size(), events.stream()
-                .skip(Math.max(0, events.size() - MAX_CHANGES)).map(this::change).toList()));
+        List<Event> events = response.getEventsList().stream()
+                .filter(event -> sendsAll || matches(event)).toList();
+        return Optional.of(new Changes(received(response), events.size(), newest(events)));
+    }
+
+    private List<Change> newest(List<Event> events) {
+        List<Change> newestFirst = new ArrayList<>();
+        int matchCount = 0;
+        for (int i = events.size() - 1; i >= 0 && matchCount < MAX_CHANGES; i--) {
+            boolean matches = matches(events.get(i));
+            if (matches || newestFirst.size() < MAX_CHANGES) {
+                newestFirst.add(change(events.get(i)));
+            }
+            matchCount += matches ? 1 : 0;
+        }
+        return newestFirst.reversed();
     }
 
     /// After `UNAVAILABLE`, the page watches again from its last revision.
@@ -132,7 +150,8 @@ final class KeyWatch implements Live {
         return new Change(now.getModRevision(), deleted ? "deleted"
                 : now.getCreateRevision() == now.getModRevision() ? "created" : "changed",
                 Blob.of(now.getKey()), preview(now), event.hasPrevKv()
-                        ? Optional.of(preview(event.getPrevKv())) : Optional.empty());
+                        ? Optional.of(preview(event.getPrevKv())) : Optional.empty(),
+                matches(event));
     }
 
     private Blob preview(KeyValue pair) {

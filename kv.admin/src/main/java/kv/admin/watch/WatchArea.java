@@ -19,6 +19,7 @@ public record WatchArea(Masks masks) {
                 .takes("revision", Type.INTEGER, "The first revision; changes from now on if it is"
                         + " missing.")
                 .takes("text", Type.STRING, "Sends only changes whose key or value contains it.")
+                .takes("all", Type.BOOLEAN, "Whether to send the changes without the text too.")
                 .takes("previous", Type.BOOLEAN, "Whether to send the values before the changes.")
                 .returns(KeyWatch.Changes.class, visit -> new KeyWatch(visit, masks)));
     }

@@ -1,10 +1,11 @@
 // Users, roles and permissions, and what a user may do.
 
-import { ask, change, changeIfConfirmed } from "../frame/api.js";
+import { ask, change, changeIfConfirmed, query } from "../frame/api.js";
 import { markBlanks } from "../frame/blanks.js";
 import { askUser, confirmed } from "../frame/dialog.js";
 import { at, button, element, fill, input, onSubmit, run, say } from "../frame/dom.js";
 import { parameter } from "../frame/key.js";
+import { resultIn } from "../frame/result.js";
 import { drawTable } from "../frame/table.js";
 import { keepFresh, reporter } from "../cluster/page.js";
 
@@ -20,7 +21,16 @@ const ACTIONS = /** @type {Record<string, string>} */ ({ read: "read", write: "c
 /** @type {{enabled: boolean, detailed: number, users: User[], roles: Role[]}} */
 let access = { enabled: false, detailed: 0, users: [], roles: [] };
 
-const apply = reporter(() => refresh());
+const tested = resultIn(at("tested"), at("test"));
+/** To notice the changes of other clients. Empty after a change on this page. */
+let lastRead = "";
+const outdateTest = () => tested.outdate("users or roles have changed since");
+
+const apply = reporter(() => {
+  outdateTest();
+  lastRead = "";
+  return refresh();
+});
 
 /** @param {Grant} grant */
 const describe = grant => ACTIONS[grant.type] + " " + grant.keys;
@@ -63,7 +73,7 @@ async function addRole(user) {
 
 /** @param {User} user */
 async function setPassword(user) {
-  const { refusal } = await change("access/users/password-check", { user: user.name });
+  const { refusal } = await query("access/users/password-check", { user: user.name });
   if (refusal) throw new Error(refusal);
   const password = element("input", { type: "password", autocomplete: "new-password" });
   const doubt = element("p", { class: "quiet" }, access.enabled ? ""
@@ -136,6 +146,8 @@ const grantColumns = [
 
 const refresh = keepFresh(async () => {
   access = await ask("access");
+  if (lastRead !== "" && lastRead !== JSON.stringify(access)) outdateTest();
+  lastRead = JSON.stringify(access);
   drawTable(at("users"), userColumns, access.users, { key: user => user.name, none: "There are no users." });
   drawTable(at("roles"), roleColumns, access.roles, { key: role => role.name, none: "There are no roles." });
   fill("users-list", ...access.users.map(user => element("option", { value: user.name })));
@@ -148,16 +160,14 @@ const refresh = keepFresh(async () => {
   at("switch").hidden = false;
 }, EVERY_MS);
 
-onSubmit("test", async () => {
-  const answer = await ask("access/test",
-    { user: input("tester").value, key: input("key").value, prefix: input("prefix").checked });
+onSubmit("test", () => tested.show(() => ask("access/test",
+  { user: input("tester").value, key: input("key").value, prefix: input("prefix").checked }), answer => {
   at("answer").dataset.level = answer.read || answer.write ? "healthy" : "degraded";
   fill("answer", markBlanks(answer.sentence));
-  at("answer").hidden = false;
   at("grants").hidden = answer.grants.length === 0;
   drawTable(at("grants"), grantColumns, answer.grants,
     { key: grant => grant.role + " " + describe(grant), none: "No permission concerns these keys." });
-});
+}));
 
 onSubmit("add-user", async () => {
   await apply(change("access/users/add", { user: input("new-user").value, password: input("new-password").value }));

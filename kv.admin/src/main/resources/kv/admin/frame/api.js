@@ -1,8 +1,8 @@
 // Makes the calls of a page under /api/v1. All errors are sentences; show them with explain().
 
 import { confirmed } from "./dialog.js";
-import { report } from "./dom.js";
-import { CLOSED, Fault, isTemporary, request, requestBytes, stream, urlOf } from "./http.js";
+import { element, report, run } from "./dom.js";
+import { CLOSED, Fault, isDenied, isTemporary, request, requestBytes, stream, urlOf } from "./http.js";
 import { ensureLogin, logIn } from "./login.js";
 
 /** @typedef {Record<string, string | number | boolean>} Parameters */
@@ -25,6 +25,22 @@ export function download(path, parameters) {
 /** The same for a call that takes its parameters in a body. @param {string} path @param {object} parameters */
 export function downloadByPost(path, parameters) {
   return withLogin(() => requestBytes(urlOf(path), parameters));
+}
+
+/**
+ * Makes a link to a file show the login first, if the session has ended. The browser saves such a file
+ * by itself, however large it is, but tells the page of no refusal.
+ * @param {HTMLAnchorElement} link
+ */
+export function downloadAfterLogin(link) {
+  link.addEventListener("click", event => {
+    event.preventDefault();
+    run(null, async () => {
+      // A cheap call that the cluster checks, also without a quorum.
+      await ask("keys/count", { prefix: "\0", consistency: "s" }).catch(error => isDenied(error) || Promise.reject(error));
+      element("a", { href: link.href, download: link.download }).click();
+    });
+  });
 }
 
 /**

@@ -16,7 +16,7 @@ export function difference(left, right, parts) {
     element("tr", { class: "title" }, element("td", { colspan: "2" }, part.title)),
     ...pairs(part.lines).map(([removed, added]) => element("tr", {}, cell(removed), cell(added)))]));
   if (parts.length === 0) {
-    body.append(element("tr", {}, element("td", { colspan: "2", class: "empty" }, "no difference")));
+    body.append(element("tr", {}, element("td", { colspan: "2", class: "empty" }, "no difference in the value")));
   }
   return element("table", { class: "difference" }, element("thead", {}, element("tr", {},
     element("th", { scope: "col" }, markBlanks(left)), element("th", { scope: "col" }, right))), body);

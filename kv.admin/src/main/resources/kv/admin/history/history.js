@@ -11,6 +11,8 @@ import { closePreview, preview } from "./preview.js";
 
 /** Counts the readings. The response to an earlier one is ignored. */
 let turn = 0;
+/** Whether the list has only deletions; the field may have changed since. */
+let deletions = false;
 
 /** @param {any} step */
 function what(step) {
@@ -36,7 +38,7 @@ function actions({ revision }, compacted) {
 async function list(newer) {
   const mine = ++turn;
   const page = await ask("history/changes", { ...parameter("prefix", fromFragment()),
-    deletions: input("deletions").checked, ...(newer.length > 0 && { before: newer.at(-1).revision }) });
+    deletions, ...(newer.length > 0 && { before: newer.at(-1).revision }) });
   if (mine !== turn) return;
   const steps = [...newer, ...page.steps];
   drawTable(at("steps"), [
@@ -53,6 +55,7 @@ async function list(newer) {
 
 function show() {
   input("prefix").value = shown(fromFragment());
+  deletions = input("deletions").checked;
   closePreview();
   fill("steps");
   fill("older", element("span", { class: "quiet" }, "reading the changes"));

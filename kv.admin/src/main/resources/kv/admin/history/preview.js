@@ -5,6 +5,7 @@ import { difference } from "../frame/difference.js";
 import { at, button, element, fill, report, say } from "../frame/dom.js";
 import { count, number } from "../frame/format.js";
 import { keyLink, parameter, shown } from "../frame/key.js";
+import { resultIn } from "../frame/result.js";
 import { drawTable } from "../frame/table.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
@@ -14,27 +15,25 @@ import { drawTable } from "../frame/table.js";
 const WORDS = { conflict: "changed later, left alone", expired: "lease ended, left out", lock: "lock or election, left alone",
   deleted: "deleted", reverted: "set back", restored: "restored", same: "already back" };
 
-/** Counts the previews. The response to an earlier one is ignored. */
-let turn = 0;
+const shownPlan = resultIn(at("preview"), at("prefix"), at("from"));
 
-export function closePreview() {
-  turn++;
-  at("preview").hidden = true;
-}
+export const closePreview = shownPlan.clear;
 
 /** @param {Wish} wish @param {() => unknown} changed called after a revert */
 export async function preview(wish, changed) {
-  closePreview();
-  const mine = turn;
   const common = { ...parameter("prefix", wish.prefix), permanent: wish.permanent };
-  const plan = await ask("history/preview", { ...common, from: wish.from, ...(wish.to && { to: wish.to }),
-    zone: Intl.DateTimeFormat().resolvedOptions().timeZone });
-  if (mine !== turn) return;
-  draw("Preview: undo " + revisions(plan), plan);
+  const plan = await shownPlan.show(() => ask("history/preview", { ...common, from: wish.from, ...(wish.to && { to: wish.to }),
+    zone: Intl.DateTimeFormat().resolvedOptions().timeZone }), result => draw("Preview: undo " + revisions(result), result));
+  if (!plan) return;
+  at("preview").focus();
   const revert = async () => {
-    const done = await changeIfConfirmed("history/revert", { ...common, from: plan.from, to: plan.to });
+    const done = await changeIfConfirmed("history/revert", { ...common, from: plan.from, to: plan.to }).catch(error => {
+      shownPlan.outdate("a revert has failed since");
+      throw error;
+    });
     if (!done) return;
-    draw("Undone: " + revisions(done), done);
+    await shownPlan.show(async () => done, () => draw("Undone: " + revisions(done), done));
+    at("preview").focus();
     report("Reverted " + count(done.writes, "key") + ".");
     await changed();
   };
@@ -58,6 +57,7 @@ function draw(title, result) {
   const groups = [...result.groups].sort((one, other) => order.indexOf(one.effect) - order.indexOf(other.effect));
   say("preview-title", title);
   say("sums", groups.map(group => number(group.keys) + " " + WORDS[group.effect]).join(" · "));
+  say("leased", result.leased > 0 ? "With the earlier lease back, and expiring with it: " + count(result.leased, "key") + "." : "");
   at("actions").replaceChildren();
   fill("comparison");
   /** @type {{effect: string, key?: Blob, more?: number}[]} */
@@ -68,8 +68,6 @@ function draw(title, result) {
     { title: "Effect", cell: row => element("span", { class: row.effect === "conflict" ? "fault" : "" }, WORDS[row.effect]) },
     { title: "Actions", type: "actions", cell: ({ key }) => key ? button("Compare", () => compare(key, result.from)) : "" }
   ], rows, { key: row => JSON.stringify([row, result.from]), none: "No key differs." });
-  at("preview").hidden = false;
-  at("preview").focus();
 }
 
 /** @param {Blob} key @param {number} from */

@@ -1,16 +1,17 @@
 // The editor of values. It always stores what its fields contain at that moment. An edit that is not
 // saved stays as a draft while other keys are shown.
 
-import { change } from "../frame/api.js";
+import { query } from "../frame/api.js";
 import { askUser } from "../frame/dialog.js";
 import { at, element, fill, input, onSubmit, report, say } from "../frame/dom.js";
 import { count } from "../frame/format.js";
-import { request, urlOf } from "../frame/http.js";
-import { fragment, keyLink, parameter, shown } from "../frame/key.js";
-import { announce, showConflict } from "./changes.js";
-import { focusText, getText, openText, replaceText } from "./code.js";
+import { isTemporary } from "../frame/http.js";
+import { fragment, keyLink, shown } from "../frame/key.js";
+import { announce, showConflict, whoHasChanged, write } from "./changes.js";
+import { CodeField } from "./code.js";
+import { createExpiryFields, expiryParameters, KEEP } from "./expiry.js";
 import { compact, indented, isJson } from "./json.js";
-import { checkSyntax, showReport } from "./syntax.js";
+import { checkInBackground, checkSyntax, TYPING_MS } from "./syntax.js";
 import { withWholeText } from "./transfer.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
@@ -20,12 +21,18 @@ import { withWholeText } from "./transfer.js";
  * @property {any} base the value that the edit changes; empty for a new key
  * @property {string} baseText the text of `base` in the editor
  * @property {string} text
- * @property {string} lease
+ * @property {import("./expiry.js").Expiry} expiry
  * @property {boolean} oneLine whether JSON is stored without blanks
+ * @property {string} [unanswered] the value of the last save, if its outcome is unknown
  */
 
 const MAX_EDITED_BYTES = 2 << 20;
-const TYPING_MS = 500;
+
+const field = new CodeField(at("edited"), "editor-keys objection");
+const expiryFields = createExpiryFields(["keep", "never", "ttl", "lease"]);
+at("editor").prepend(expiryFields.row);
+
+export const focusText = () => field.focus();
 
 /** By the fragments of their keys. In memory only, because values may be secret. @type {Map<string, Draft>} */
 const drafts = new Map();
@@ -49,7 +56,7 @@ function textOf({ text = "" }) {
 /** Opens the editor. @param {Blob} key @param {any} base the whole value; empty for a new key */
 export function edit(key, base) {
   const text = textOf(base);
-  open({ key, base, baseText: text, text, lease: base.lease ?? "", oneLine: isOneLine(base.text ?? "") });
+  open({ key, base, baseText: text, text, expiry: KEEP, oneLine: isOneLine(base.text ?? "") });
   focusText();
 }
 
@@ -73,28 +80,24 @@ function open(next) {
   draft = next;
   at("value").hidden = at("actions").hidden = at("forms").hidden = at("conflict").hidden = true;
   at("editor").hidden = false;
-  openText(next.text, onTyping);
+  field.open(next.text, onTyping);
   say("objection", "");
-  input("lease").value = next.lease;
+  expiryFields.set(next.expiry);
   input("one-line").checked = next.oneLine;
   update();
-  checkInBackground();
+  check();
 }
 
 function onTyping() {
   update();
   clearTimeout(typing);
-  typing = setTimeout(checkInBackground, TYPING_MS);
+  typing = setTimeout(check, TYPING_MS);
 }
 
-/** Never opens the login, and ignores failures: Save checks again, and reports them. */
-async function checkInBackground() {
+/** Save checks again, and reports failures. */
+function check() {
   const edited = draft;
-  if (!edited) return;
-  const { text } = edited;
-  const found = await checkSyntax(edited, (path, body) => request(urlOf(path), body)).catch(() => undefined);
-  if (!found || edited !== draft || text !== edited.text) return;
-  showReport(text === "" ? { syntax: found.syntax } : found);
+  if (edited) checkInBackground(edited, field, "objection", () => edited === draft);
 }
 
 /** Closes the editor. Its draft stays. */
@@ -112,7 +115,7 @@ function forget(key) {
 }
 
 /** @param {Draft} edited */
-const isChanged = ({ text, baseText, lease, base }) => text !== baseText || lease !== (base.lease ?? "");
+const isChanged = ({ text, baseText, expiry }) => text !== baseText || expiry.kind !== "keep";
 
 /** The revision of the value that the open editor changes. @returns {number | undefined} */
 export const editedRevision = () => draft?.base.modified;
@@ -123,7 +126,7 @@ let beingSaved;
 /** Takes the fields into the draft. */
 function update() {
   if (!draft) return;
-  Object.assign(draft, { text: getText(), lease: input("lease").value.trim(), oneLine: input("one-line").checked });
+  Object.assign(draft, { text: field.text, expiry: expiryFields.get(), oneLine: input("one-line").checked });
   if (isChanged(draft) || draft === beingSaved) drafts.set(fragment(draft.key), draft);
   else drafts.delete(fragment(draft.key));
   at("indent").hidden = at("layout").hidden = !isJson(draft.text);
@@ -138,31 +141,73 @@ function listDrafts() {
 /** Asks before a broken text is stored. @param {Draft} edited */
 async function accepted(edited) {
   const { text } = edited;
-  const { error } = await checkSyntax(edited, change);
+  const { error } = await checkSyntax(edited, query);
   // The user has typed on during the check.
   if (text !== edited.text) return accepted(edited);
   return !error || askUser("Save it anyway?", [element("p", {}, error)], { accept: "Save anyway", danger: true });
 }
 
-/** @param {number} [modified] the revision to overwrite, if it is not that of the draft's base */
-async function store(modified) {
+/**
+ * Sends a draft. A lease that the user has not touched is not sent, so it stays as it is by then.
+ * @param {Draft} edited @param {any} replaced the value to overwrite; empty if there is none
+ */
+async function send(edited, replaced) {
+  const { key, text, expiry, base } = edited;
+  const value = edited.oneLine && isJson(text) ? compact(text) : text;
+  // A key that was deleted during the edit returns with its lease, so that it does not outlive its owner.
+  const leased = expiry.kind === "keep" && !replaced.modified && base.lease ? { lease: base.lease } : expiryParameters(expiry);
+  beingSaved = edited;
+  try {
+    const result = await write("keys/save", key, { ...leased, value, modified: replaced.modified ?? 0 });
+    if (result.done) rebase(edited, { text: value, lease: result.lease ?? leased.lease ?? replaced.lease, modified: result.revision }, text, expiry);
+    return result;
+  } catch (error) {
+    if (isTemporary(error)) edited.unanswered = value;
+    throw error;
+  } finally {
+    if (beingSaved === edited) beingSaved = undefined;
+  }
+}
+
+/** Makes what was saved the base of a draft. @param {Draft} edited @param {any} base @param {string} baseText @param {Draft["expiry"]} expiry */
+function rebase(edited, base, baseText, expiry) {
+  Object.assign(edited, { base, baseText, unanswered: undefined });
+  if (edited.expiry.kind !== expiry.kind || edited.expiry.text !== expiry.text) return;
+  edited.expiry = KEEP;
+  if (edited === draft) expiryFields.set(KEEP);
+}
+
+/** Whether a value is that of a save whose response was lost. @param {Draft} edited @param {any} current */
+async function isOwn({ key, unanswered }, current) {
+  return unanswered !== undefined && current?.text !== undefined && (await withWholeText(key, current)).text === unanswered;
+}
+
+/** @param {any} [replaced] the value to overwrite, if it is not the draft's base; empty if there is none */
+async function store(replaced) {
   const edited = draft;
   if (!edited || !await accepted(edited)) return;
-  const { key, text, lease, base } = edited;
-  const value = edited.oneLine && isJson(text) ? compact(text) : text;
-  const expected = modified ?? base.modified ?? 0;
-  beingSaved = edited;
-  const result = await change("keys/save", { ...parameter("key", key), lease, modified: expected, value })
-    .finally(() => { if (beingSaved === edited) beingSaved = undefined; });
-  if (result.done) {
-    onSaved(Object.assign(edited, { base: { text: value, lease, modified: result.revision }, baseText: text }));
-  } else if (edited === draft) {
-    const { current } = result;
-    showConflict(result, () => store(current?.modified ?? 0), () => forget(key),
-      { merge: current && isEditable(current) ? () => merge(edited, current) : undefined, isNew: expected === 0 });
+  const { key } = edited;
+  const seen = replaced ?? edited.base;
+  const result = await send(edited, seen);
+  const { current } = result;
+  if (result.done) onSaved(edited);
+  else if (await isOwn(edited, current)) await continueFrom(edited, current);
+  else if (edited === draft) {
+    showConflict(key, result, { insist: () => store(current ?? {}), giveUp: () => forget(key), seen, keepsLease: edited.expiry.kind === "keep",
+      merge: current && isEditable(current) ? () => merge(edited, current) : undefined, isNew: !seen.modified });
   } else {
-    throw new Error("Somebody else has changed " + shown(key) + ", so it was not saved.");
+    throw new Error(shown(key) + " was not saved. " + whoHasChanged(key) + " has changed it.");
   }
+}
+
+/** Goes on from the user's own save, of which the page had not heard. @param {Draft} edited @param {any} current */
+async function continueFrom(edited, current) {
+  const { text, oneLine, unanswered = "" } = edited;
+  const isSame = unanswered === (oneLine && isJson(text) ? compact(text) : text);
+  rebase(edited, { ...current, text: unanswered, cut: false }, isSame ? text : unanswered, KEEP);
+  if (!isChanged(edited)) onSaved(edited);
+  else if (edited === draft) await store();
+  else listDrafts();
 }
 
 /** Closes the editor, unless the user has typed on during the save. @param {Draft} edited its base is what was saved */
@@ -182,25 +227,25 @@ function onSaved(edited) {
 
 /** Brings the other change into the draft. @param {Draft} edited @param {any} newer @returns {Promise<void>} */
 async function merge(edited, newer) {
-  const { key, base } = edited;
-  const current = await withWholeText(key, newer);
+  const current = await withWholeText(edited.key, newer);
   const theirs = textOf(current);
   const yours = edited.text;
-  const { text, conflicts } = await change("keys/merge", { base: edited.baseText, yours, theirs });
+  const { text, conflicts } = await query("keys/merge", { base: edited.baseText, yours, theirs });
   if (edited !== draft) return;
   if (yours !== edited.text) {
     // The user has typed on during the merge.
     await merge(edited, newer);
     return;
   }
-  open({ ...edited, base: current, baseText: theirs, text, lease: edited.lease === (base.lease ?? "") ? current.lease : edited.lease });
+  open({ ...edited, base: current, baseText: theirs, text });
   report(conflicts === 0 ? "The editor has both changes. Check and save them."
     : "Both have changed the same lines at " + count(conflicts, "place") + ". Choose between the marks, then save.");
   focusText();
 }
 
 onSubmit("editor", () => store());
-for (const id of ["lease", "one-line"]) at(id).addEventListener("input", update);
+for (const place of [expiryFields.row, at("one-line")]) place.addEventListener("input", update);
+at("find").addEventListener("click", () => field.findAndReplace());
 at("cancel").addEventListener("click", () => draft && forget(draft.key));
-at("indent").addEventListener("click", () => replaceText(indented(getText())));
+at("indent").addEventListener("click", () => field.replace(indented(field.text)));
 window.addEventListener("beforeunload", event => drafts.size > 0 && event.preventDefault());

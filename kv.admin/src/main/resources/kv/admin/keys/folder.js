@@ -1,6 +1,6 @@
 // What can be done with all keys of a folder.
 
-import { ask, changeIfConfirmed } from "../frame/api.js";
+import { ask, changeIfConfirmed, downloadAfterLogin } from "../frame/api.js";
 import { markBlanks } from "../frame/blanks.js";
 import { offer } from "../frame/dialog.js";
 import { button, element, report } from "../frame/dom.js";
@@ -20,6 +20,7 @@ export async function offerActions(folder) {
   const link = (/** @type {string} */ label, /** @type {string} */ href) => element("a", { class: "button", href }, label);
   const download = link("Export to a file", urlOf("keys/export", parameter("prefix", folder)));
   download.download = "";
+  downloadAfterLogin(download);
   offer(shown(folder), [
     link("History and undo", "history" + fragment(folder)), link("Space", "space" + fragment(folder)), download,
     button("Copy to another folder", () => copyKeys(folder, false), { class: "writes" }),

@@ -5,6 +5,7 @@ import { at, explain, input, onSubmit, run, say } from "../frame/dom.js";
 import { fragment, fromFragment, same } from "../frame/key.js";
 import { ownRights } from "../frame/rights.js";
 import { importFile } from "./bulk.js";
+import { updateExpiry } from "./countdown.js";
 import { updateCounts } from "./counts.js";
 import { createKey } from "./editor.js";
 import { deleteAll } from "./folder.js";
@@ -73,4 +74,4 @@ window.addEventListener("changed", event => run(null, async () => {
 }));
 
 openTo(fromFragment());
-run(null, () => Promise.all([refresh(), show()])).then(() => keepLive([updateKey, updateHistory, updateTree, updateCounts]));
+run(null, () => Promise.all([refresh(), show()])).then(() => keepLive([updateKey, updateExpiry, updateHistory, updateTree, updateCounts]));

@@ -8,7 +8,10 @@ import { shown } from "../frame/key.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 /** @typedef {{outcome: string, keys: number, first: Blob[]}} Group */
-/** @typedef {{replaced: number, kept: number, groups: Group[], revision: number, wrote: boolean, tooLargeToUndo: boolean, warnings?: string[]}} Result */
+/**
+ * @typedef {{replaced: number, kept: number, groups: Group[], revision: number, wrote: boolean, tooLargeToUndo: boolean, undoShare: number,
+ *   warnings?: string[]}} Result
+ */
 
 /** @type {Record<string, string>} */
 const PLANNED = { created: "New", replaced: "Existing, and may be overwritten", same: "Already there", expired: "Left out, because the lease has ended",
@@ -16,6 +19,16 @@ const PLANNED = { created: "New", replaced: "Existing, and may be overwritten", 
 /** @type {Record<string, string>} */
 const DONE = { ...PLANNED, replaced: "Overwritten", kept: "Not overwritten" };
 const MOVED = { ...DONE, created: "Moved", replaced: "Moved over another value", same: "Moved onto an equal value" };
+const MAX_NAMED_KEYS = 100;
+
+/** The result of a change that was made in two parts. @param {Result} first @param {Result} second @returns {Result} */
+export function joined(first, second) {
+  const groups = [...Map.groupBy([...first.groups, ...second.groups], group => group.outcome)].map(([outcome, both]) => ({
+    outcome, keys: both.reduce((sum, group) => sum + group.keys, 0), first: both.flatMap(group => group.first).slice(0, MAX_NAMED_KEYS) }));
+  const undoShare = first.undoShare + second.undoShare;
+  return { groups, undoShare, replaced: first.replaced + second.replaced, kept: first.kept + second.kept, revision: first.revision || second.revision,
+    wrote: first.wrote || second.wrote, tooLargeToUndo: undoShare > 1, warnings: [...new Set([...first.warnings ?? [], ...second.warnings ?? []])] };
+}
 
 const noUndo = () => element("p", {}, "This change has too many keys for Undo. The page History can revert a whole folder.");
 

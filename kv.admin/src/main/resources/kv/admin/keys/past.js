@@ -39,7 +39,7 @@ export async function showHistory(subject) {
   fill("older", remark("Reading the history …"));
   try {
     // A deleted key has no value from which the quick search could go back.
-    await readPage(mine, [], { quick: mine.modified !== undefined });
+    await readPage(mine, [], { quick: true, deletions: mine.modified === undefined });
   } catch (error) {
     if (mine === listing) fill("older", remark("The history could not be read: " + /** @type {Error} */ (error).message));
   }
@@ -63,7 +63,7 @@ export async function updateHistory() {
 /** @param {Listing} mine @param {any[]} newer @param {import("../frame/api.js").Parameters} selection */
 async function readPage(mine, newer, selection) {
   const page = await read("keys/history", { ...parameter("key", mine.subject.key), ...selection, times: true });
-  if (mine === listing) draw(mine, [...newer, ...page.changes], page);
+  if (mine === listing) draw(mine, [...newer, ...page.changes], { ...page, deletions: selection.deletions });
 }
 
 /** @param {Listing} mine @param {any[]} changes @param {any} page the last one */
@@ -80,14 +80,13 @@ function draw(mine, changes, page) {
 
 /** Offers older changes, or says why there are none. @param {Listing} mine @param {any[]} changes @param {any} page */
 function ending(mine, changes, page) {
-  /** @param {any[]} newer @param {import("../frame/api.js").Parameters} selection */
-  const extend = (newer, selection) => {
+  const extend = (/** @type {boolean} */ deletions) => {
     mine.extended = true;
-    return readPage(mine, newer, selection);
+    return readPage(mine, changes, { deletions, ...changes.length > 0 && { before: changes.at(-1).revision } });
   };
-  if (page.omitted) return button("Older values", () => extend(changes, { before: changes.at(-1).revision }));
+  if (page.omitted) return button("Older values", () => extend(page.deletions ?? false));
   if (page.compacted > 0) return remark("Changes before revision " + page.compacted + " were removed by a compaction.");
-  return page.created ? button("Look for deletions", () => extend([], {}),
+  return page.created ? button("Look for deletions", () => extend(true),
     { title: "Finds deletions and the values before them. This reads all changes of the cluster." }) : "";
 }
 

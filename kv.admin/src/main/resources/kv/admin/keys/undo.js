@@ -1,12 +1,12 @@
 // Undoes a copy, a rename, an import or a deletion, after a preview. The server remembers the writes
 // of a change under a name that this page has chosen.
 
-import { change } from "../frame/api.js";
+import { change, query } from "../frame/api.js";
 import { markBlanks } from "../frame/blanks.js";
 import { askUser } from "../frame/dialog.js";
-import { button, element, input } from "../frame/dom.js";
+import { at, button, element, input } from "../frame/dom.js";
 import { count } from "../frame/format.js";
-import { Fault, isTemporary } from "../frame/http.js";
+import { Fault, isTemporary, request, urlOf } from "../frame/http.js";
 import { shown } from "../frame/key.js";
 import { listOf, showNotice, whileShowing } from "./outcome.js";
 
@@ -34,13 +34,16 @@ export const separator = () => input("separator").value || "/";
  * Makes a change that can be undone. If it fails and may have written keys, the notice offers the undo.
  * @template T
  * @param {string} title @param {(action: string) => Promise<T>} makeChange gets the parameter "action"
+ * @param {() => unknown} [onUndone] called after the undo has changed keys
  * @returns {Promise<{result: T, offer: HTMLElement}>} `offer` has the button for the notice
  */
-export async function undoable(title, makeChange) {
+export async function undoable(title, makeChange, onUndone) {
   const action = crypto.getRandomValues(new Uint32Array(4)).join("-"); // randomUUID needs a secure context
-  const offer = element("p", { "data-undoes": title }, button("Undo", () => undo(title, action)));
+  const offer = element("p", { "data-undoes": title }, button("Undo", () => undo(title, action, onUndone)));
   try {
-    return { result: await makeChange(action), offer };
+    const result = await makeChange(action);
+    offer.dataset.action = action;
+    return { result, offer };
   } catch (error) {
     // A fault has a cause if the login has ended during the change, and the user has not logged in again.
     if (isTemporary(error) || error instanceof Fault && (error.cause || error.message.includes("stopped halfway"))) {
@@ -59,11 +62,23 @@ const foldersOf = ({ changed, folders }) => changed === 0 ? [element("p", {}, "N
   element("ul", { class: "sample", tabindex: "0", "aria-label": "Keys by folder" }, ...folders.map(({ name, keys }) =>
     element("li", {}, count(keys, "key") + " in ", markBlanks(shown(name) || "no folder"))))];
 
-/** @param {string} title @param {string} action */
-async function undo(title, action) {
+/** Replaces the offer of a finished change with a remark, once the console has forgotten that change. */
+async function withdrawIfForgotten() {
+  const offer = at("undo").querySelector("[data-action]");
+  if (!offer) return;
+  const { known } = await request(urlOf("keys/undoable", { action: offer.getAttribute("data-action") ?? "" })).catch(() => ({ known: true }));
+  if (known || offer.querySelector("[aria-busy]")) return;
+  offer.replaceWith(element("p", {}, "Undo is no longer possible, because the console has restarted or forgotten this change. The page ",
+    element("a", { href: "history" }, "History"), " can revert it."));
+}
+
+window.addEventListener("refreshed", withdrawIfForgotten);
+
+/** @param {string} title @param {string} action @param {() => unknown} [onUndone] */
+async function undo(title, action, onUndone) {
   const parameters = { action, separator: separator() };
   /** @type {Undone} */
-  const plan = await whileShowing("Making the preview", change("keys/undo", { ...parameters, preview: true }));
+  const plan = await whileShowing("Making the preview", query("keys/undo", { ...parameters, preview: true }));
   if (!await askUser("Undo: " + title + "?", [...foldersOf(plan), ...listsOf(plan.groups, PLANNED)],
     { accept: "Undo", ready: () => plan.changed > 0 })) return;
   /** @type {Undone} */
@@ -71,4 +86,5 @@ async function undo(title, action) {
     .finally(() => window.dispatchEvent(new Event("folder")));
   showNotice(element("strong", {}, markBlanks(title + (done.skipped > 0 ? ": undone, except for " + count(done.skipped, "key") + "." : ": undone."))),
     ...listsOf(done.groups, DONE));
+  if (done.changed > 0) onUndone?.();
 }

@@ -1,7 +1,7 @@
 // Shows one key: its value in several forms, and what can be done with it. The controls stay the same
 // elements, so that a newer value takes neither the focus nor a click.
 
-import { change } from "../frame/api.js";
+import { query } from "../frame/api.js";
 import { markBlanks } from "../frame/blanks.js";
 import { at, button, explain, fill, run, say } from "../frame/dom.js";
 import { bytes } from "../frame/format.js";
@@ -10,9 +10,10 @@ import { parameter, same, shown } from "../frame/key.js";
 import { markWritable } from "../frame/rights.js";
 import { copyKeys, renameKeys } from "./bulk.js";
 import { deleted, save } from "./changes.js";
-import { focusText } from "./code.js";
 import { coloured } from "./colours.js";
-import { closeEditor, edit, editedRevision, isEditable, resume } from "./editor.js";
+import { sayOfExpiry, showExpiry } from "./countdown.js";
+import { closeEditor, edit, editedRevision, focusText, isEditable, resume } from "./editor.js";
+import { expiresWith } from "./expiry.js";
 import { clearHistory, showHistory } from "./past.js";
 import { consistency, poll, read } from "./read.js";
 import { copy, saveAsFile, withWholeText } from "./transfer.js";
@@ -60,6 +61,7 @@ export async function showKey(key) {
 function open(key, value) {
   say("placeholder", CHOOSE);
   at("entry").hidden = !value;
+  sayOfExpiry("");
   closeEditor();
   clearHistory();
   if (!value) return;
@@ -115,6 +117,7 @@ export async function updateKey(revision) {
     draw(mine);
   }
   showNewer(mine);
+  drawExpiry(mine);
   // Not to another button, which a key press that is under way would use.
   if (hadFocus) restoreFocus(["key"]);
 }
@@ -160,11 +163,21 @@ function draw(mine) {
   const missing = value.modified === undefined;
   say("facts", missing ? "There is no such key." : [
     value.modified === seen.modified ? "" : "An earlier value", bytes(value.bytes), "version " + value.version,
-    "created at revision " + value.created, "changed at " + value.modified, value.lease ? "lease " + value.lease : ""
+    "created at revision " + value.created, "changed at " + value.modified
   ].filter(Boolean).join(" · "));
   at("value").hidden = missing;
+  drawExpiry(mine);
   drawForms(value);
   drawActions(mine);
+}
+
+/** Follows the newest lease, also while an older value is in use. For an earlier value, says what its restore would do. @param {View} mine */
+function drawExpiry({ value, seen, latest }) {
+  const exists = latest.modified !== undefined;
+  if (value.modified === seen.modified && exists) showExpiry(latest.lease);
+  else if (value.modified === seen.modified || value.modified === undefined) sayOfExpiry("");
+  else if (exists) sayOfExpiry("A restore changes only the value: the key " + expiresWith(latest.lease) + ", as it does now.");
+  else sayOfExpiry("If it is restored, the key " + expiresWith(value.lease) + ".");
 }
 
 /** @param {any} value */
@@ -226,16 +239,16 @@ async function startEditing(mine) {
 /** By the ids of their buttons. @type {Record<string, (mine: View) => unknown>} */
 const ACTIONS = {
   reveal: async mine => choose(mine,
-    await change("keys/reveal", { ...parameter("key", mine.key), revision: mine.value.modified, ...consistency() })),
+    await query("keys/reveal", { ...parameter("key", mine.key), revision: mine.value.modified, ...consistency() })),
   edit: startEditing,
   rename: ({ key }) => renameKeys(key, true),
   duplicate: ({ key }) => copyKeys(key, true),
-  restore: ({ key, value, seen }) => save("keys/restore", key, { revision: value.modified }, seen.modified ?? 0),
+  restore: ({ key, value, seen }) => save("keys/restore", key, { revision: value.modified }, seen),
   back: showLatest,
   copy: ({ key, value }) => copy(key, value),
   download: ({ key, value }) => saveAsFile(key, value),
-  delete: ({ key, seen }) => save("keys/delete", key, {}, seen.modified),
-  undelete: ({ key }) => save("keys/restore", key, { revision: deleted?.revision, deletion: deleted && deleted.revision + 1 }, 0),
+  delete: ({ key, seen }) => save("keys/delete", key, {}, seen),
+  undelete: ({ key }) => save("keys/restore", key, { revision: deleted?.revision, deletion: deleted && deleted.revision + 1 }, {}),
   create: ({ key }) => edit(key, {})
 };
 

@@ -1,8 +1,9 @@
 // Space, history, backup, comparison of the members, and the log level.
 
-import { ask, change, changeIfConfirmed } from "../frame/api.js";
+import { ask, change, changeIfConfirmed, downloadAfterLogin, query } from "../frame/api.js";
 import { at, button, element, input, onSubmit, run, say } from "../frame/dom.js";
 import { bytes, number } from "../frame/format.js";
+import { resultIn } from "../frame/result.js";
 import { drawTable } from "../frame/table.js";
 import { byName, keepFresh, reporter } from "../cluster/page.js";
 
@@ -62,7 +63,7 @@ const refresh = keepFresh(async () => {
 });
 
 onSubmit("compact", () => apply(
-  changeIfConfirmed("maintenance/compact", { revision: input("revision").valueAsNumber })));
+  changeIfConfirmed("maintenance/compact", { revision: input("revision").value })));
 
 onSubmit("log", () => apply(change("maintenance/log", { level: input("level").value })));
 
@@ -70,11 +71,12 @@ const disarm = /** @type {HTMLButtonElement} */ (at("disarm"));
 disarm.addEventListener("click", () => run(disarm, () => apply(changeIfConfirmed("maintenance/disarm", {}))));
 
 const compare = /** @type {HTMLButtonElement} */ (at("compare"));
-compare.addEventListener("click", () => run(compare, async () => {
-  const hashes = await change("maintenance/hashes", {});
+const compared = resultIn(at("compared"));
+compare.addEventListener("click", () => run(compare, () => compared.show(() => query("maintenance/hashes", {}), hashes => {
   const [level, sentence] = RESULTS[hashes.result];
   at("result").dataset.level = level;
   say("result", sentence + " Compared at revision " + number(hashes.revision) + ".");
-  at("result").hidden = at("hashes").hidden = false;
   drawTable(at("hashes"), hashColumns, byName(hashes.members), { key: member => member.name, none: "no members" });
-}));
+})));
+
+downloadAfterLogin(/** @type {HTMLAnchorElement} */ (at("snapshot")));

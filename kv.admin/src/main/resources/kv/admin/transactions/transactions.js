@@ -1,119 +1,88 @@
 // A form for transactions. Trying one shows what it would do.
 
-import { change, changeIfConfirmed } from "../frame/api.js";
+import { changeIfConfirmed, query } from "../frame/api.js";
 import { markBlanks } from "../frame/blanks.js";
-import { at, button, element, run } from "../frame/dom.js";
-import { count, number } from "../frame/format.js";
+import { difference } from "../frame/difference.js";
+import { at, element, report, run } from "../frame/dom.js";
+import { bytes, count, number } from "../frame/format.js";
 import { keyLink, shown } from "../frame/key.js";
+import { resultIn } from "../frame/result.js";
 import { drawTable } from "../frame/table.js";
+import { expiresWith } from "../keys/expiry.js";
+import { addCondition, addOperation, linesOf } from "./lines.js";
 
 /** @typedef {import("../frame/key.js").Blob} Blob */
 /** @typedef {{key: Blob, value: Blob}} Pair */
-/** @typedef {{what: string, key: Blob, keys: number, sample: Pair[], value?: Blob}} Effect */
+/**
+ * @typedef {{what: string, key: Blob, keys: number, sample: Pair[], value?: Blob,
+ *   lease?: {before: string, after: string}, parts: import("../frame/difference.js").Part[]}} Effect
+ */
 
-/** @param {string} label @param {string} name @param {Record<string, string>} [attributes] */
-function field(label, name, attributes = {}) {
-  return element("label", {}, label, element("input",
-    { name, autocomplete: "off", autocapitalize: "off", spellcheck: "false", ...attributes }));
+const result = resultIn(at("result"), at("transaction"));
+
+const draft = () => ({ if: linesOf("if"), then: linesOf("then"), else: linesOf("else") });
+
+/** @param {string} title @param {{holds: boolean, revision: number}} outcome @param {HTMLElement[]} tables */
+function draw(title, { holds, revision }, tables) {
+  at("result").replaceChildren(element("h2", {}, title), element("p", { class: "notice", "data-level": holds ? "healthy" : "concern" },
+    (holds ? "The conditions hold" : "The conditions do not hold") + " (revision " + number(revision) + ")."), ...tables);
 }
 
-/** @param {string} label @param {string} name @param {Record<string, string>} options values and texts */
-function choice(label, name, options) {
-  return element("label", { class: "fit" }, label, element("select", { name },
-    ...Object.entries(options).map(([value, text]) => element("option", { value }, text))));
-}
+/** Whether the table shows a value with all its lines. @param {Blob | undefined} value */
+const isShort = value => !value?.cut && !value?.text?.includes("\n");
 
-/** Adds a line with fields that can be removed again. @param {string} place @param {HTMLElement[]} fields */
-function addLine(place, ...fields) {
-  const line = element("div", { class: "row" }, ...fields);
-  line.append(button("Remove", () => line.remove()));
-  at(place).append(line);
-  line.querySelector("input")?.focus();
-}
-
-function addCondition() {
-  addLine("if", field("Key", "key", { required: "" }),
-    choice("Its", "target", {
-      value: "value", version: "version", created: "creation revision", modified: "last revision", lease: "lease"
-    }),
-    choice("is", "is", { "=": "=", "!=": "≠", "<": "<", ">": ">" }), field("Value", "value"));
-}
-
-/** @param {"then" | "else"} place */
-function addOperation(place) {
-  const kind = choice("Do", "do", { put: "put", get: "get", delete: "delete" });
-  const value = field("Value", "value");
-  const prefix = element("label", { class: "check", hidden: "" },
-    element("input", { name: "prefix", type: "checkbox" }), " all keys that begin with it");
-  kind.addEventListener("change", () => {
-    const puts = kind.querySelector("select")?.value === "put";
-    value.hidden = !puts;
-    prefix.hidden = puts;
-  });
-  addLine(place, kind, field("Key", "key", { required: "" }), value, prefix);
-}
-
-/** The fields of each line. Hidden ones are omitted. @param {string} place */
-function lines(place) {
-  return [...at(place).children].map(line => {
-    /** @type {Record<string, string | boolean>} */
-    const values = {};
-    for (const input of line.querySelectorAll("input, select")) {
-      const { name, type, checked, value } = /** @type {HTMLInputElement} */ (input);
-      if (!input.closest("[hidden]")) values[name] = type === "checkbox" ? checked : value;
-    }
-    return values;
-  });
-}
-
-const draft = () => ({ if: lines("if"), then: lines("then"), else: lines("else") });
-
-/** @param {boolean} holds @param {number} revision */
-function verdict(holds, revision) {
-  return element("p", { class: "notice", "data-level": holds ? "healthy" : "concern" },
-    (holds ? "The conditions hold" : "The conditions do not hold") + " (revision " + number(revision) + ").");
-}
-
-async function attempt() {
-  const { holds, revision, effects } = await change("transactions/try", draft());
+/** @param {{holds: boolean, revision: number, effects: Effect[]}} preview */
+function drawPreview(preview) {
   const table = element("table");
   drawTable(table, [
     { title: "Operation", cell: effect => effect.what },
     { title: "Key", type: "preview", cell: effect => keyLink(effect.key) },
-    { title: "Effect", type: "preview", cell: effectOf }
-  ], /** @type {Effect[]} */ (effects), { key: effect => effect.what + shown(effect.key), none: "nothing would happen" });
-  at("result").replaceChildren(element("h2", {}, "This would happen"), verdict(holds, revision), table);
-  at("result").scrollIntoView({ block: "nearest" });
+    { title: "Effect", type: "preview", cell: effect => effect.what === "put" ? effectOfPut(effect) : keysOf(effect) }
+  ], preview.effects, { key: effect => effect.what + shown(effect.key), none: "nothing would happen" });
+  const long = preview.effects.filter(({ parts, value, sample }) => parts.length > 0 && !(isShort(value) && isShort(sample[0]?.value)));
+  draw("This would happen", preview, [table, ...long.map(({ key, parts }) => difference(shown(key) + " now", "Afterwards", parts))]);
 }
 
 /** @param {Effect} effect */
-function effectOf({ what, keys, sample, value }) {
-  if (what === "put") {
-    return [...(keys > 0 ? [element("del", {}, shown(sample[0].value)), " "] : ["a new key: "]),
-      element("ins", {}, shown(value ?? {}))];
-  }
+function effectOfPut({ keys, sample, value = {}, lease = { before: "", after: "" } }) {
+  const changes = keys > 0 && lease.before !== lease.after;
+  return [...(keys > 0 ? [element("del", {}, shown(sample[0].value)), " "] : ["a new key: "]), element("ins", {}, shown(value)),
+    element("small", changes ? { class: "slow" } : {}, bytes(value.bytes) + ". It " + expiresWith(lease.after)
+      + (changes ? ". So far it " + expiresWith(lease.before) + "." : keys > 0 ? ", as before." : "."))];
+}
+
+/** @param {Effect} effect */
+function keysOf({ keys, sample }) {
   const names = sample.map(pair => shown(pair.key)).join(", ");
   return markBlanks(count(keys, "key") + (keys === 0 ? "" : ": " + names + (keys > sample.length ? ", …" : "")));
 }
 
-async function execute() {
-  const outcome = await changeIfConfirmed("transactions/run", draft());
-  if (!outcome) return;
+/** @param {{holds: boolean, revision: number, results: any[]}} outcome */
+function drawOutcome(outcome) {
   const table = element("table");
   drawTable(table, [
-    { title: "Operation", cell: result => result.what },
-    { title: "Keys", type: "number", cell: result => number(result.keys) },
-    { title: "Found", type: "preview", cell: result => result.pairs.map((/** @type {Pair} */ pair) =>
+    { title: "Operation", cell: one => one.what },
+    { title: "Keys", type: "number", cell: one => number(one.keys) },
+    { title: "Found", type: "preview", cell: one => one.pairs.map((/** @type {Pair} */ pair) =>
       element("div", {}, keyLink(pair.key), " ", shown(pair.value))) }
-  ], /** @type {any[]} */ (outcome.results), { key: result => result.what, none: "there was no operation" });
-  at("result").replaceChildren(element("h2", {}, "Done"), verdict(outcome.holds, outcome.revision), table);
-  at("result").scrollIntoView({ block: "nearest" });
+  ], outcome.results, { key: one => one.what, none: "there was no operation" });
+  draw("Done", outcome, [table]);
+}
+
+/** The report stays if a later try has replaced the result. */
+async function execute() {
+  const outcome = await changeIfConfirmed("transactions/run", draft());
+  if (outcome) report("The transaction has run at revision " + number(outcome.revision) + ".");
+  return outcome;
 }
 
 at("transaction").addEventListener("submit", event => {
   event.preventDefault();
   const control = /** @type {HTMLButtonElement} */ (/** @type {SubmitEvent} */ (event).submitter);
-  run(control, control.value === "run" ? execute : attempt);
+  run(control, async () => {
+    const shows = control.value === "run" ? result.show(execute, drawOutcome) : result.show(() => query("transactions/try", draft()), drawPreview);
+    if (await shows) at("result").scrollIntoView({ block: "nearest" });
+  });
 });
 at("add-if").addEventListener("click", addCondition);
 at("add-then").addEventListener("click", () => addOperation("then"));

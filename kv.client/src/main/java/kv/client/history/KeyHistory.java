@@ -6,12 +6,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import kv.api.KvException;
 import kv.api.pb.mvccpb.Event;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.api.service.ClientCall;
-import kv.api.service.Services;
 import kv.client.call.Caller;
 import kv.client.keys.KeyRange;
 import kv.client.keys.KeySpace;
@@ -26,14 +23,13 @@ public record KeyHistory(List<Change> changes, long compacted, boolean omitted) 
 
     private static final long MAX_BYTES = 4L << 20;
 
-    /// Reads the whole history of a key. The caller blocks.
+    /// Reads the newest changes of a key in a period, with little memory. The caller blocks.
     ///
-    /// @param call creates the context of a call, with a timeout and the user's token
     /// @param most the maximum number of changes. Large values end the list earlier
     /// @throws KvException if the server refuses or the timeout has passed
-    public static KeyHistory read(
-            Services services, Supplier<ClientCall> call, ByteString key, int most) {
-        return read(new Caller(services, call), key, RevisionPeriod.ALL, most, MAX_BYTES);
+    public static KeyHistory readPage(
+            Caller caller, ByteString key, RevisionPeriod period, int most) {
+        return read(caller, key, period, most, MAX_BYTES);
     }
 
     /// Reads the history of a key in a period.

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -30,10 +29,9 @@ import kv.client.undo.Journal.Entry;
 /// @param leaseExists asks the cluster whether a lease exists
 /// @param dryRun whether to find the effects without a change
 /// @param effects receives the effect on each key, after its transaction. A renamed key has its new
-///     name. If the keys of a deleted range cannot be listed, it receives the range's start.
-///     Each run has the same order
+///     name. Each run has the same order
 public record ActionUndo(KeySpace keys, ChangeSource changes, Journal journal,
-        LongPredicate leaseExists, boolean dryRun, BiConsumer<UndoEffect, ByteString> effects) {
+        LongPredicate leaseExists, boolean dryRun, Effects effects) {
 
     /// A key may need two operations, and servers accept 128 in a transaction.
     private static final int BATCH_KEYS = 64;
@@ -44,6 +42,21 @@ public record ActionUndo(KeySpace keys, ChangeSource changes, Journal journal,
             ErrorCode.PERMISSION_DENIED, UndoEffect.DENIED,
             ErrorCode.REQUEST_TOO_LARGE, UndoEffect.TOO_LARGE,
             ErrorCode.COMPACTED, UndoEffect.COMPACTED);
+
+    /// Receives the effect on each key.
+    @FunctionalInterface
+    public interface Effects {
+
+        /// Receives one key.
+        void accept(UndoEffect effect, ByteString key);
+
+        /// Receives the keys of a deleted range that cannot be listed, and are all skipped.
+        ///
+        /// @param start where they begin
+        default void acceptUnlisted(UndoEffect effect, ByteString start, long keyCount) {
+            accept(effect, start);
+        }
+    }
 
     /// Undoes all that can be undone.
     ///
@@ -64,17 +77,18 @@ public record ActionUndo(KeySpace keys, ChangeSource changes, Journal journal,
         var later = new LaterDeletions(keys, changes, range, deletion.revision());
         RangeRequest.Builder request =
                 range.request().setRevision(before).setKeysOnly(true).setLimit(PAGE_KEYS);
+        long unlistedCount = deletion.keyCount();
         while (true) {
             RangeResponse page;
             try {
                 page = keys.range(request.build());
             } catch (KvException refusal) {
-                effects.accept(effectOf(refusal), request.getKey());
+                effects.acceptUnlisted(effectOf(refusal), request.getKey(), unlistedCount);
                 return;
             }
             // After a restore of the cluster, the revision may stand for other keys.
             if (request.getKey().equals(range.start()) && page.getCount() != deletion.keyCount()) {
-                effects.accept(UndoEffect.CHANGED, range.start());
+                effects.acceptUnlisted(UndoEffect.CHANGED, range.start(), unlistedCount);
                 return;
             }
             undoInBatches(page.getKvsList().stream().map(pair -> new Entry(
@@ -82,6 +96,7 @@ public record ActionUndo(KeySpace keys, ChangeSource changes, Journal journal,
             if (!page.getMore()) {
                 return;
             }
+            unlistedCount -= page.getKvsCount();
             request.setKey(page.getKvsList().getLast().getKey().concat(ZERO));
         }
     }

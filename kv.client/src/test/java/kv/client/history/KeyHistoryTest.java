@@ -19,6 +19,7 @@ import kv.api.service.ReplyStream;
 import kv.api.service.RequestSink;
 import kv.api.service.Services;
 import kv.api.service.WatchService;
+import kv.client.call.Caller;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -92,7 +93,8 @@ class KeyHistoryTest {
 
     @Test
     void beginsAtTheLastCompactionAndEndsAtTheCurrentRevision() {
-        KeyHistory history = KeyHistory.read(services(), ClientCall::unlimited, KEY, 2);
+        KeyHistory history = KeyHistory.readPage(
+                new Caller(services(), ClientCall::unlimited), KEY, RevisionPeriod.ALL, 2);
 
         assertEquals(List.of(1L, COMPACTED), starts);
         assertEquals(new KeyHistory(List.of(new Change(7, true, ByteString.EMPTY, 0),
@@ -102,7 +104,8 @@ class KeyHistoryTest {
     @Test
     void beginsLaterIfTheNextCompactionIsFaster() {
         compacted = COMPACTED + 1;
-        KeyHistory history = KeyHistory.read(services(), ClientCall::unlimited, KEY, 9);
+        KeyHistory history = KeyHistory.readPage(
+                new Caller(services(), ClientCall::unlimited), KEY, RevisionPeriod.ALL, 9);
 
         assertEquals(List.of(1L, COMPACTED, compacted), starts);
         assertEquals(3, history.changes().size());

@@ -102,8 +102,8 @@ class BulkCallsIT {
                 api.post("keys/delete-selection", deletion, "Confirmation", token));
         assertResponse(400, "cannot be imported",
                 api.post("keys/import", upload(RECORD.repeat(200) + "{", "")));
-        assertResponse(413, "2 MiB",
-                api.post("keys/import", upload(RECORD + " ".repeat(2 << 20), "")));
+        assertResponse(413, "3 MB",
+                api.post("keys/import", upload(RECORD + " ".repeat(3_000_000), "")));
         assertResponse(413, "200,000", api.post("keys/import",
                 upload("{'key':'a','value_json':" + Collections.nCopies(200_000, 1) + "}", "")));
         assertResponse(400, "1 to 128", api.post("keys/export-selection",

@@ -385,9 +385,10 @@ class ConsoleIT {
         api.put("txn", "old");
         open("transactions");
         tab.fill("#if [name=key]", "txn");
-        tab.fill("#if [name=value]", "old");
+        tab.fillEditor("#if", "old");
         tab.fill("#then [name=key]", "txn");
-        tab.enter("#then [name=value]", MARKUP);
+        tab.fillEditor("#then", MARKUP);
+        tab.click("Try without changing anything");
         tab.shows("#result ins", MARKUP);
         assertEquals("old", api.value("txn").get("text").getAsString());
         tab.assertAdapts();

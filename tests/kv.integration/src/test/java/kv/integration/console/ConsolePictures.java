@@ -84,9 +84,10 @@ class ConsolePictures {
         save("watch");
         open("transactions");
         tab.fill("#if [name=key]", "/shop/instances/cart-1");
-        tab.fill("#if [name=value]", "10.0.1.1:8080");
+        tab.fillEditor("#if", "10.0.1.1:8080");
         tab.fill("#then [name=key]", "/shop/primary/cart");
-        tab.enter("#then [name=value]", "cart-1");
+        tab.fillEditor("#then", "cart-1");
+        tab.click("Try without changing anything");
         tab.shows("#result", "cart-1");
         save("transactions");
     }

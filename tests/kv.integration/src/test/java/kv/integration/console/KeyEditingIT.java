@@ -301,14 +301,14 @@ class KeyEditingIT {
     }
 
     @Test
-    void anImportWarnsOfATtlAndKeepsTheEarlierUndoIfItWritesNothing() {
+    void anImportWarnsOfAFieldAndKeepsTheEarlierUndoIfItWritesNothing() {
         open("/ttl/other", "");
         for (String result : List.of("New: 1 key", "the earlier change: Import keys.json")) {
             tab.click("Import a file");
             at("[name=file]").setInputFiles(new FilePayload("keys.json", "application/json",
-                    "{\"key\":\"/ttl/1\",\"value\":\"a b\",\"ttl\":9}".getBytes(UTF_8)));
+                    "{\"key\":\"/ttl/1\",\"value\":\"a b\",\"owner\":9}".getBytes(UTF_8)));
             tab.click("Preview");
-            tab.shows("dialog:has(details)", "makes no key expire");
+            tab.shows("dialog:has(details)", "owner");
             tab.click("Import");
             tab.shows("#undo", result);
         }

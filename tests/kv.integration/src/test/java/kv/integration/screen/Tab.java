@@ -65,7 +65,12 @@ public final class Tab {
 
     /// Replaces the text in the editor of values.
     public void fillEditor(String text) {
-        page.locator("#edited").click();
+        fillEditor("#editor", text);
+    }
+
+    /// Replaces the text of the editor in a part of the page, as a paste does.
+    public void fillEditor(String selector, String text) {
+        page.locator(selector + " .edited").click();
         page.keyboard().press("ControlOrMeta+a");
         page.keyboard().insertText(text);
     }
