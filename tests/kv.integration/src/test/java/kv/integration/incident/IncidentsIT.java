@@ -115,7 +115,7 @@ class IncidentsIT {
     }
 
     private void followLink(String link) {
-        tab.page().locator("#verdict").getByText(link).click();
+        tab.page().locator("#verdict, #notes").getByText(link).first().click();
     }
 
     private void awaitHealth() throws IOException {
@@ -201,7 +201,7 @@ class IncidentsIT {
         app.flood("/report/");
         String limit = operator.suggestedCommand("A client floods the cluster: user app");
         assertOverviewShows("A client floods the cluster: user app");
-        followLink("See and limit the client that floods");
+        followLink("Go to Clients");
         tab.click("Limit it");
         tab.click("Set the limit");
         tab.shows("#limits", "at m1, m2, m3");
