@@ -21,7 +21,8 @@ final class Failures {
             ErrorCode.DEADLINE_EXCEEDED, ErrorCode.CANCELLED, ErrorCode.UNKNOWN,
             ErrorCode.INTERNAL, ErrorCode.ABORTED);
     private static final Pattern TURNED_AWAY = Pattern.compile("no leader|too many requests"
-            + "|is limited to|not supported for learner|invalid auth token|auth store is old");
+            + "|is limited to|not supported for learner|invalid auth token|auth store is old"
+            + "|serves no data");
 
     private Failures() {
     }

@@ -18,6 +18,15 @@ class FailuresTest {
     }
 
     @Test
+    void aMemberThatWithholdsItsDataHasAppliedNothing() {
+        EtcdException refusal = Failures.of(Status.UNAVAILABLE.withDescription(
+                "kvd: this member serves no data, because a majority of the members has other data")
+                .asRuntimeException());
+        assertTrue(Failures.isTurnedAway(refusal));
+        assertFalse(Failures.hasUnknownOutcome(refusal));
+    }
+
+    @Test
     void aClosedClientAndAConflictOfLibrariesAreNoOutage() {
         assertFalse(Failures.isPassing(Failures.of(new RejectedExecutionException())));
         EtcdException conflict = Failures.of(new CompletionException(new NoSuchMethodError("m")));
