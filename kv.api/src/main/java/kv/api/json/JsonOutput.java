@@ -163,6 +163,12 @@ public final class JsonOutput {
         return this;
     }
 
+    /// Writes a value that is JSON in UTF-8 already.
+    public JsonOutput literal(byte[] json) {
+        nextValue().append(json);
+        return this;
+    }
+
     /// Writes a line feed, after which a new document begins.
     public JsonOutput endLine() {
         text.append('\n');

@@ -168,6 +168,26 @@ class KeySpaceTest {
     }
 
     @Test
+    void aMemberFollowsAnotherOneOnAKeyThatItHasJustWritten() {
+        V2Handler here = member();
+        send(here, put("/v2/keys/a", "1")).awaitEnd();
+        TestExchange watch = send(here, TestExchange.get("/v2/keys/a?wait=true")).awaitHeaders();
+        String put = body(member(), put("/v2/keys/a", "2"));
+        assertEquals(put, watch.awaitEnd().text());
+        assertTrue(body(here, TestExchange.get("/v2/keys/a")).contains("\"value\":\"2\""));
+    }
+
+    @Test
+    void comparesAndReportsValuesWithEscapes() {
+        V2Handler member = member();
+        send(member, put("/v2/keys/a", "%22é+%3C%C3%A9%0a")).awaitEnd();
+        String refused = body(member, put("/v2/keys/a?prevValue=x", "2"));
+        assertTrue(refused.contains("\"[x != \\\"é \\u003cé\\n]\""), refused);
+        assertEquals(200, send(member(), form("PUT", "/v2/keys/a", "value=2&prevValue=\"é <é%0A"))
+                .awaitEnd().status());
+    }
+
+    @Test
     void aWatcherSeesTheChangesOfOtherMembers() {
         V2Handler here = member();
         TestExchange watch = send(here, TestExchange.get("/v2/keys/a?wait=true")).awaitHeaders();

@@ -4,6 +4,7 @@ import kv.plugin.api.v2.tree.Draft;
 import kv.plugin.api.v2.tree.Node;
 import kv.plugin.api.v2.tree.V2Error;
 import kv.plugin.api.v2.tree.V2Failure;
+import kv.plugin.api.v2.tree.Value;
 
 /// A condition that a file must meet, so that a command may change it.
 ///
@@ -27,7 +28,7 @@ public record Condition(String value, long index) {
         if (node.dir()) {
             throw new V2Failure(V2Error.NOT_A_FILE, key, draft.index());
         }
-        boolean sameValue = value.isEmpty() || value.equals(node.value());
+        boolean sameValue = value.isEmpty() || Value.of(value).equals(node.value());
         boolean sameIndex = index == 0 || index == node.modified();
         if (sameValue && sameIndex) {
             return node;

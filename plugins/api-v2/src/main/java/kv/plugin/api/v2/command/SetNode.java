@@ -3,6 +3,7 @@ package kv.plugin.api.v2.command;
 import kv.plugin.api.v2.tree.Draft;
 import kv.plugin.api.v2.tree.Event;
 import kv.plugin.api.v2.tree.Event.Action;
+import kv.plugin.api.v2.tree.Value;
 
 /// Creates a node, or replaces a file.
 public record SetNode(String key, Content content) implements Command {
@@ -15,7 +16,8 @@ public record SetNode(String key, Content content) implements Command {
     /// Returns the content to write. For a refresh this contains the current value of the node,
     /// which must exist.
     private Content kept(Draft draft) {
-        String value = draft.get(key).value();
-        return new Content(value == null ? "" : value, content.dir(), content.expiresNs(), true);
+        Value value = draft.get(key).value();
+        return new Content(
+                value == null ? Value.EMPTY : value, content.dir(), content.expiresNs(), true);
     }
 }

@@ -3,6 +3,7 @@ package kv.plugin.api.v2.http;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,15 +28,16 @@ record Form(Map<String, List<String>> values) {
     /// @throws V2Failure if the form cannot be decoded
     static Form of(HttpExchange exchange) {
         Map<String, List<String>> values = new HashMap<>();
-        String type = exchange.header("Content-Type").orElse("").split(";", 2)[0].strip();
-        if (WITH_BODY.contains(exchange.method()) && type.equalsIgnoreCase(TYPE)) {
-            parse(new String(exchange.body(), StandardCharsets.UTF_8), values);
+        if (WITH_BODY.contains(exchange.method()) && TYPE.equalsIgnoreCase(
+                exchange.header("Content-Type").orElse("").split(";", 2)[0].strip())) {
+            parse(new String(exchange.body(), StandardCharsets.ISO_8859_1), values);
         }
         exchange.query().forEach((name, more) ->
                 values.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(more));
         return new Form(values);
     }
 
+    /// @param body has one character for each byte
     private static void parse(String body, Map<String, List<String>> values) {
         for (String pair : body.split("&")) {
             if (!pair.isEmpty()) {
@@ -48,27 +50,29 @@ record Form(Map<String, List<String>> values) {
     }
 
     private static String decode(String text) {
-        if (text.indexOf('%') < 0) {
-            return text.replace('+', ' ');
-        }
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         int length = 0; // the decoded bytes replace those that have been read
         for (int i = 0; i < bytes.length; i++) {
-            if (bytes[i] != '%') {
-                bytes[length++] = bytes[i] == '+' ? (byte) ' ' : bytes[i];
-                continue;
+            byte next = bytes[i];
+            if (next == '%') {
+                bytes[length++] = unescape(bytes, i);
+                i += 2;
+            } else {
+                bytes[length++] = next == '+' ? (byte) ' ' : next;
             }
-            int high = i + 1 < bytes.length ? Character.digit(bytes[i + 1], 16) : -1;
-            int low = i + 2 < bytes.length ? Character.digit(bytes[i + 2], 16) : -1;
-            if (high < 0 || low < 0) {
-                String escape = new String(
-                        bytes, i, Math.min(3, bytes.length - i), StandardCharsets.UTF_8);
-                throw new V2Failure(V2Error.INVALID_FORM, "invalid URL escape \"" + escape + "\"");
-            }
-            bytes[length++] = (byte) (high << 4 | low);
-            i += 2;
         }
         return new String(bytes, 0, length, StandardCharsets.UTF_8);
+    }
+
+    private static byte unescape(byte[] bytes, int percent) {
+        if (percent + 2 < bytes.length && HexFormat.isHexDigit(bytes[percent + 1])
+                && HexFormat.isHexDigit(bytes[percent + 2])) {
+            return (byte) (HexFormat.fromHexDigit(bytes[percent + 1]) << 4
+                    | HexFormat.fromHexDigit(bytes[percent + 2]));
+        }
+        String escape = new String(
+                bytes, percent, Math.min(3, bytes.length - percent), StandardCharsets.UTF_8);
+        throw new V2Failure(V2Error.INVALID_FORM, "invalid URL escape \"" + escape + "\"");
     }
 
     boolean has(String name) {
@@ -89,18 +93,18 @@ record Form(Map<String, List<String>> values) {
         }
         try {
             String digits = text(name);
-            if (digits.matches("[0-9]+")) {
+            if (digits.chars().allMatch(digit -> digit >= '0' && digit <= '9')) {
                 return Long.parseUnsignedLong(digits);
             }
         } catch (NumberFormatException e) {
-            // The number is too large, which is reported below.
+            // The number is empty or too large, which is reported below.
         }
         throw new V2Failure(error, "invalid value for \"" + name + "\"");
     }
 
     /// Parses a parameter that is true or false; false if the parameter is missing.
     boolean flag(String name) {
-        return optionalFlag(name, "\"" + name + "\"").orElse(false);
+        return has(name) && optionalFlag(name, "\"" + name + "\"").orElse(false);
     }
 
     /// Parses a parameter that is true or false; empty if the parameter is missing.

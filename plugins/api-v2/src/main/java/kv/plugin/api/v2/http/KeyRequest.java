@@ -18,6 +18,7 @@ import kv.plugin.api.v2.tree.Event.Action;
 import kv.plugin.api.v2.tree.Keys;
 import kv.plugin.api.v2.tree.V2Error;
 import kv.plugin.api.v2.tree.V2Failure;
+import kv.plugin.api.v2.tree.Value;
 
 /// A parsed request for `/v2/keys`: either a command or a wait for changes.
 sealed interface KeyRequest {
@@ -71,7 +72,7 @@ sealed interface KeyRequest {
         var condition = new Condition(form.text("prevValue"), previousIndex);
         long expiresNs = expiresNs(form, nowNs);
         Optional<Boolean> exists = form.optionalFlag("prevExist", "prevExist");
-        var content = new Content(form.text("value"), dir, expiresNs, refresh(form));
+        var content = new Content(Value.of(form.text("value")), dir, expiresNs, refresh(form));
         if (wait) {
             return new Wait(new Interest(key, recursive), since, stream);
         }

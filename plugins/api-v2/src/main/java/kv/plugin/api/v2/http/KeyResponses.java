@@ -31,7 +31,7 @@ final class KeyResponses {
     static void refuse(HttpExchange exchange, StatusResponse status, V2Failure failure) {
         Map<String, String> headers = headers(status, failure.index());
         headers.keySet().removeIf(name -> name.startsWith("X-Raft-"));
-        exchange.respond(failure.error().status(), headers, line(json -> {
+        exchange.respond(failure.error().status(), headers, line(0, json -> {
             json.beginObject().name("errorCode").value(failure.error().code())
                     .name("message").value(failure.error().text());
             if (!failure.getMessage().isEmpty()) {
@@ -60,11 +60,12 @@ final class KeyResponses {
     static byte[] line(Event event, boolean quiet) {
         // Omits that the change was only a refresh, because responses do not show this.
         Event shown = new Event(event.action(), event.node(), event.before());
-        return line(json -> EventJson.write(json, shown, quiet));
+        return line(quiet ? 0 : EventJson.expectedBytes(shown),
+                json -> EventJson.write(json, shown, quiet));
     }
 
-    private static byte[] line(Consumer<JsonOutput> content) {
-        JsonOutput json = GoJson.output();
+    private static byte[] line(long contentBytes, Consumer<JsonOutput> content) {
+        JsonOutput json = GoJson.output(contentBytes);
         content.accept(json);
         return json.endLine().take();
     }

@@ -9,6 +9,7 @@ import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.StatusResponse;
 import kv.api.service.Reply;
 import kv.api.spi.http.HttpExchange;
+import kv.plugin.api.v2.command.GetNode;
 import kv.plugin.api.v2.store.Caller;
 import kv.plugin.api.v2.store.KeySpace;
 import kv.plugin.api.v2.store.Result;
@@ -60,8 +61,8 @@ record KeysHandler(KeySpace keys) {
     }
 
     private void run(KeyRequest.Run run, Response response) {
-        if (run.local()) {
-            keys.read(run.command(), response);
+        if (run.local() && run.command() instanceof GetNode get) {
+            keys.read(get, response);
         } else {
             keys.run(run.command(), run.action(), response);
         }
@@ -91,7 +92,7 @@ record KeysHandler(KeySpace keys) {
     /// position in the log.
     private void withStatus(
             HttpExchange exchange, Consumer<StatusResponse> respond) {
-        keys.member().status(respond, refusal -> stopped(exchange, refusal));
+        keys.member().statusOnAnyThread(respond, refusal -> stopped(exchange, refusal));
     }
 
     private static void stopped(HttpExchange exchange, KvException refusal) {

@@ -14,6 +14,7 @@ import kv.api.json.JsonOutput;
 import kv.plugin.api.v2.tree.Event;
 import kv.plugin.api.v2.tree.Event.Action;
 import kv.plugin.api.v2.tree.Node;
+import kv.plugin.api.v2.tree.Value;
 
 /// Converts events and nodes to and from JSON. Stateless.
 public final class EventJson {
@@ -24,8 +25,26 @@ public final class EventJson {
             .appendPattern("yyyy-MM-dd'T'HH:mm:ss")
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
             .appendLiteral('Z').toFormatter().withZone(ZoneOffset.UTC);
+    /// Room for the names and numbers of a node.
+    private static final int NODE_BYTES = 96;
 
     private EventJson() {
+    }
+
+    /// Estimates the length of an event, so that its buffer need not grow.
+    public static long expectedBytes(Event event) {
+        return expectedBytes(event.node())
+                + (event.before().isPresent() ? expectedBytes(event.before().get()) : 0);
+    }
+
+    /// Estimates the length of a node with its content.
+    public static long expectedBytes(Node node) {
+        long bytes = NODE_BYTES + node.key().length()
+                + (node.value() == null ? 0 : node.value().sizeBytes());
+        for (Node child : node.nodes()) {
+            bytes += expectedBytes(child);
+        }
+        return bytes;
     }
 
     /// Writes an event.
@@ -52,7 +71,7 @@ public final class EventJson {
             json.name("key").value(node.key());
         }
         if (node.value() != null) {
-            json.name("value").value(node.value());
+            node.value().writeTo(json.name("value"));
         }
         if (node.dir()) {
             json.name("dir").value(true);
@@ -91,8 +110,8 @@ public final class EventJson {
     public static Node node(JsonObject json) {
         JsonElement value = json.get("value");
         JsonElement expiration = json.get("expiration");
-        return new Node(text(json.get("key")), value == null ? null : value.getAsString(),
-                json.has("dir"),
+        return new Node(text(json.get("key")),
+                value == null ? null : Value.of(value.getAsString()), json.has("dir"),
                 expiration == null ? 0 : ns(Instant.parse(expiration.getAsString())),
                 number(json.get("ttl")), List.of(), number(json.get("modifiedIndex")),
                 number(json.get("createdIndex")));

@@ -36,7 +36,7 @@ import kv.api.service.Services;
 import kv.api.service.WatchService;
 
 /// Calls the v3 services of this member. Each response is delivered as a separate task of one
-/// executor. Any thread.
+/// executor, except that of [#statusOnAnyThread]. Any thread.
 public final class MemberAccess {
 
     private final KvService kv;
@@ -54,6 +54,11 @@ public final class MemberAccess {
         this.maintenance = services.find(MaintenanceService.class).orElseThrow();
         this.auth = services.find(AuthService.class).orElseThrow();
         this.executor = executor;
+    }
+
+    /// The executor that runs the callbacks for responses.
+    public Executor executor() {
+        return executor;
     }
 
     /// Reads keys (`Range`).
@@ -75,6 +80,12 @@ public final class MemberAccess {
     public void status(Consumer<StatusResponse> done, Consumer<KvException> failed) {
         start(() -> maintenance.status(
                 call(), StatusRequest.getDefaultInstance(), reply(done, failed)), failed);
+    }
+
+    /// Like [#status], for callbacks that may run on any thread. The member answers at once.
+    public void statusOnAnyThread(Consumer<StatusResponse> done, Consumer<KvException> failed) {
+        start(() -> maintenance.status(call(), StatusRequest.getDefaultInstance(),
+                reply(Runnable::run, done, failed)), failed);
     }
 
     /// Lists the members of the cluster, according to the state of this member.
@@ -133,6 +144,11 @@ public final class MemberAccess {
 
     private <M extends MessageLite> Reply<M> reply(
             Consumer<M> done, Consumer<KvException> failed) {
+        return reply(executor, done, failed);
+    }
+
+    private static <M extends MessageLite> Reply<M> reply(
+            Executor executor, Consumer<M> done, Consumer<KvException> failed) {
         return new Reply<>() {
             @Override
             public void complete(M message) {

@@ -2,7 +2,7 @@ package kv.plugin.api.v2.store;
 
 import kv.plugin.api.v2.tree.V2Failure;
 
-/// Receives the result of a command, once, on `kvd-v2`.
+/// Receives the result of a command, once: on `kvd-v2`, or on the thread that has read a file.
 public interface Caller {
 
     /// Whether the command may still be executed. A member that was behind may have learned since

@@ -2,6 +2,7 @@ package kv.plugin.api.v2.store;
 
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -9,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import kv.api.service.Services;
 import kv.plugin.api.v2.command.Command;
+import kv.plugin.api.v2.command.GetNode;
 import kv.plugin.api.v2.json.EventJson;
 import kv.plugin.api.v2.member.MemberAccess;
 import kv.plugin.api.v2.tree.Draft;
@@ -62,8 +64,9 @@ public final class KeySpace implements AutoCloseable {
     public KeySpace(Services services, InstantSource clock) {
         nowNs = () -> EventJson.ns(clock.instant());
         member = new MemberAccess(services, this::onThread);
-        replica = new Replica(member, changes);
-        writer = new Writer(replica, member, nowNs);
+        var values = new StoredValues();
+        replica = new Replica(member, values, changes);
+        writer = new Writer(replica, member, values, nowNs);
         expiry = new Expiry(replica, member, writer, nowNs);
         onThread(replica::follow);
         thread.scheduleWithFixedDelay(
@@ -111,15 +114,26 @@ public final class KeySpace implements AutoCloseable {
     ///
     /// @param kind the kind of command that is counted if it fails or only reads
     public void run(Command command, Action kind, Caller caller) {
-        onThread(() -> writer.add(command, counting(kind, caller), TIMEOUT_NS));
+        writer.add(command, counting(kind, caller), TIMEOUT_NS);
     }
 
     /// Executes a command that only reads, on the state of this member, which may be slightly
     /// outdated. It may also be newer than the check of the caller, which is therefore repeated.
-    public void read(Command command, Caller caller) {
+    /// A file is read on the calling thread, because handing over costs more than the read.
+    public void read(GetNode command, Caller caller) {
+        Optional<Result> file = replica.tree().flatMap(tree -> readFile(tree, command));
+        if (file.isPresent() && caller.allowed()) {
+            counting(Action.GET, caller).done(file.get());
+            return;
+        }
         onThread(() -> replica.tree().filter(_ -> caller.allowed()).ifPresentOrElse(
                 tree -> readNow(tree, command, counting(Action.GET, caller)),
                 () -> run(command, Action.GET, caller)));
+    }
+
+    private Optional<Result> readFile(Tree tree, GetNode command) {
+        long index = tree.index();
+        return command.readFile(tree, index, nowNs()).map(event -> new Result(event, index));
     }
 
     private void readNow(Tree tree, Command command, Caller caller) {

@@ -15,7 +15,7 @@ import kv.plugin.api.v2.member.MemberAccess;
 import kv.plugin.api.v2.tree.Tree;
 
 /// This member's copy of the tree. It reads all stored keys once and then follows their changes.
-/// After an error it reads all of them again. Confined to `kvd-v2`.
+/// After an error it reads all of them again. Confined to `kvd-v2`, except for [#tree].
 final class Replica {
 
     /// The index before the first change. It is the number of log entries that a member of etcd 3.4
@@ -27,7 +27,8 @@ final class Replica {
 
     private final MemberAccess member;
     private final Listener listener;
-    private Tree tree;
+    private final StoredValues values;
+    private volatile Tree tree;
     /// The revision up to which the copy contains all changes.
     private long revision;
     private long logRevision;
@@ -51,8 +52,9 @@ final class Replica {
         void paused();
     }
 
-    Replica(MemberAccess member, Listener listener) {
+    Replica(MemberAccess member, StoredValues values, Listener listener) {
         this.member = member;
+        this.values = values;
         this.listener = listener;
     }
 
@@ -144,14 +146,14 @@ final class Replica {
     private Optional<StoredValues.LogValue> put(Tree target, KeyValue row) {
         if (row.getKey().equals(StoredKeys.LOG)) {
             logRevision = row.getModRevision();
-            Optional<StoredValues.LogValue> log = StoredValues.log(row.getValue());
+            Optional<StoredValues.LogValue> log = values.log(row.getValue());
             log.ifPresent(value -> target.advance(value.index()));
             return log;
         }
         if (row.getKey().equals(StoredKeys.BUMPED)) {
             bumpedRevision = row.getModRevision();
         }
-        StoredKeys.path(row.getKey()).flatMap(path -> StoredValues.node(path, row.getValue()))
+        StoredKeys.path(row.getKey()).flatMap(path -> values.node(path, row.getValue()))
                 .ifPresent(target::put);
         return Optional.empty();
     }

@@ -1,10 +1,10 @@
 package kv.plugin.api.v2.store;
 
 import com.google.protobuf.ByteString;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.LongSupplier;
 import kv.api.ErrorCode;
 import kv.api.KvException;
@@ -23,18 +23,20 @@ import kv.plugin.api.v2.tree.V2Error;
 import kv.plugin.api.v2.tree.V2Failure;
 
 /// Executes commands in the order of their arrival and commits their changes, several commands in
-/// one transaction. Only one transaction is in progress at any time. Confined to `kvd-v2`.
+/// one transaction. Only one transaction is in progress at any time. Confined to `kvd-v2`, except
+/// for [#add].
 final class Writer {
 
     /// Maximum number of changes in a transaction, well below the default limits of the v3 API.
     private static final int MAX_CHANGES = 60;
-    private static final int MAX_CHARS = 256 * 1024;
+    private static final int MAX_VALUE_BYTES = 256 * 1024;
 
     private final Replica replica;
     private final MemberAccess member;
+    private final StoredValues values;
     private final LongSupplier nowNs;
-    private final Deque<Request> waiting = new ArrayDeque<>();
-    private Attempt running;
+    private final Deque<Request> waiting = new ConcurrentLinkedDeque<>();
+    private volatile Attempt running;
 
     /// A command that waits to be executed.
     ///
@@ -62,15 +64,20 @@ final class Writer {
     }
 
     /// @param nowNs returns the current time in nanoseconds since 1970
-    Writer(Replica replica, MemberAccess member, LongSupplier nowNs) {
+    Writer(Replica replica, MemberAccess member, StoredValues values, LongSupplier nowNs) {
         this.replica = replica;
         this.member = member;
+        this.values = values;
         this.nowNs = nowNs;
     }
 
+    /// Queues a command. Any thread. It does not wake `kvd-v2` during a transaction, whose end
+    /// starts the next one.
     void add(Command command, Caller caller, long timeoutNs) {
         waiting.add(new Request(command, caller, nowNs.getAsLong() + timeoutNs));
-        proceed();
+        if (running == null) {
+            member.executor().execute(this::proceed);
+        }
     }
 
     /// Continues the work: completes the last transaction if its changes have arrived in the copy,
@@ -125,7 +132,7 @@ final class Writer {
 
     private static boolean fits(Command command, Draft draft) {
         return draft.removedTree().isEmpty() && draft.changes().size() < MAX_CHANGES
-                && draft.valueChars() < MAX_CHARS
+                && draft.valueBytes() < MAX_VALUE_BYTES
                 && (draft.changes().isEmpty() || !command.alone());
     }
 
@@ -180,7 +187,8 @@ final class Writer {
         proceed();
     }
 
-    private static List<RequestOp> operations(Draft draft) {
+    private List<RequestOp> operations(Draft draft) {
+        values.forget();
         List<RequestOp> operations = new ArrayList<>();
         draft.removedTree().ifPresent(directory -> {
             operations.add(delete(StoredKeys.node(directory), ByteString.EMPTY));
@@ -188,10 +196,10 @@ final class Writer {
                     StoredKeys.inside(directory), StoredKeys.afterInside(directory)));
         });
         draft.changes().forEach((key, node) -> operations.add(node
-                .map(value -> put(StoredKeys.node(key), StoredValues.encode(value)))
+                .map(value -> put(StoredKeys.node(key), values.encode(value)))
                 .orElseGet(() -> delete(StoredKeys.node(key), ByteString.EMPTY))));
         if (!draft.events().isEmpty()) {
-            operations.add(put(StoredKeys.LOG, StoredValues.encode(
+            operations.add(put(StoredKeys.LOG, values.encode(
                     new StoredValues.LogValue(draft.index(), draft.events()))));
         }
         return operations;

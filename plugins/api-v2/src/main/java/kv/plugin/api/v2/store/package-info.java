@@ -9,7 +9,8 @@
 /// again on the newer copy.
 ///
 /// Read [KeySpace], then [Replica] (the copy), [Writer] (the transactions), [WatcherHub] (waiting
-/// clients) and [Expiry]. All run on one thread, `kvd-v2`.
+/// clients) and [Expiry]. All run on one thread, `kvd-v2`. Other threads only queue commands and
+/// read single files.
 ///
 /// Not here: what commands do (package `command`).
 package kv.plugin.api.v2.store;

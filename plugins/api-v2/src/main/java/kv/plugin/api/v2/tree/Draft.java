@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /// The tree with the changes of a few commands that are not committed yet. Each event gets its own
 /// index. Confined to one thread.
@@ -15,7 +17,7 @@ public final class Draft implements Lookup {
     /// The changed nodes by path; an empty value stands for a deleted node.
     private final Map<String, Optional<Node>> changes = new LinkedHashMap<>();
     private final List<Event> events = new ArrayList<>();
-    private long valueChars;
+    private long valueBytes;
     private Optional<String> removedTree = Optional.empty();
 
     /// @param nowNs the current time in nanoseconds since 1970
@@ -47,10 +49,24 @@ public final class Draft implements Lookup {
 
     /// The nodes in a directory, sorted by path.
     public List<Node> content(String directory) {
-        List<String> paths = new ArrayList<>(tree.paths(directory));
+        List<Node> content = new ArrayList<>();
+        for (String path : paths(directory)) {
+            Node node = find(path);
+            if (node != null) {
+                content.add(node);
+            }
+        }
+        return content;
+    }
+
+    private SortedSet<String> paths(String directory) {
+        if (changes.isEmpty()) {
+            return tree.paths(directory);
+        }
+        SortedSet<String> paths = new TreeSet<>(tree.paths(directory));
         changes.keySet().stream().filter(key -> Keys.parent(key).equals(directory))
-                .filter(key -> !paths.contains(key)).forEach(paths::add);
-        return paths.stream().sorted().map(this::find).filter(node -> node != null).toList();
+                .forEach(paths::add);
+        return paths;
     }
 
     /// Whether a directory is empty.
@@ -62,7 +78,7 @@ public final class Draft implements Lookup {
 
     /// Adds or replaces a node.
     public void put(Node node) {
-        valueChars += node.dir() ? 0 : node.value().length();
+        valueBytes += node.dir() ? 0 : node.value().sizeBytes();
         changes.put(node.key(), Optional.of(node));
     }
 
@@ -100,8 +116,8 @@ public final class Draft implements Lookup {
         return removedTree;
     }
 
-    /// Total length of all new values, in characters.
-    public long valueChars() {
-        return valueChars;
+    /// Total length of all new values, as JSON.
+    public long valueBytes() {
+        return valueBytes;
     }
 }

@@ -12,6 +12,10 @@ public final class Keys {
 
     /// Normalizes a path: removes empty names, `.` and `..`.
     public static String clean(String path) {
+        if (path.startsWith("/") && !path.endsWith("/") && !path.contains("//")
+                && !path.contains("/.")) {
+            return path;
+        }
         Deque<String> names = new ArrayDeque<>();
         for (String name : path.split("/")) {
             if (name.equals("..")) {
@@ -26,11 +30,6 @@ public final class Keys {
     /// The directory that contains a node other than the root.
     public static String parent(String key) {
         return key.substring(0, key.lastIndexOf('/'));
-    }
-
-    /// The last name of the path; empty for the root.
-    public static String name(String key) {
-        return key.substring(key.lastIndexOf('/') + 1);
     }
 
     /// Whether `key` is below `directory`.

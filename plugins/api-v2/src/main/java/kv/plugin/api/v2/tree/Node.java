@@ -13,7 +13,7 @@ import java.util.List;
 /// @param nodes the content of a directory; only in responses
 /// @param modified the index of the last change
 /// @param created the index at which the node was created
-public record Node(String key, String value, boolean dir, long expiresNs, long ttl,
+public record Node(String key, Value value, boolean dir, long expiresNs, long ttl,
         List<Node> nodes, long modified, long created) {
 
     private static final long SECOND_NS = 1_000_000_000L;
@@ -22,7 +22,7 @@ public record Node(String key, String value, boolean dir, long expiresNs, long t
     public static final Node ROOT = new Node("", null, true, 0, 0, List.of(), 0, 0);
 
     /// Creates a file.
-    public static Node file(String key, String value, long expiresNs, long index) {
+    public static Node file(String key, Value value, long expiresNs, long index) {
         return new Node(key, value, false, expiresNs, 0, List.of(), index, index);
     }
 
@@ -32,7 +32,7 @@ public record Node(String key, String value, boolean dir, long expiresNs, long t
     }
 
     /// Returns the node with a new value and expiry time. The index of a directory does not change.
-    public Node changed(String newValue, long newExpiresNs, long index) {
+    public Node changed(Value newValue, long newExpiresNs, long index) {
         return new Node(key, dir ? null : newValue, dir, newExpiresNs, 0, List.of(),
                 dir ? modified : index, created);
     }
@@ -68,7 +68,7 @@ public record Node(String key, String value, boolean dir, long expiresNs, long t
     /// Whether the node is hidden: its name starts with an underscore, so listings of its directory
     /// omit it.
     public boolean hidden() {
-        return Keys.name(key).startsWith("_");
+        return key.startsWith("_", key.lastIndexOf('/') + 1);
     }
 
     private static long ttl(long expiresNs, long nowNs) {

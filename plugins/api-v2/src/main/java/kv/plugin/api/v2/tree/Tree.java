@@ -8,18 +8,19 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
-/// The committed nodes. Confined to one thread.
+/// The committed nodes. Confined to one thread, except for [#readFile].
 public final class Tree implements Lookup {
 
     private static final NavigableSet<String> NOTHING = new TreeSet<>();
 
-    private final Map<String, Node> nodes = new HashMap<>(Map.of("", Node.ROOT));
+    private final Map<String, Node> nodes = new ConcurrentHashMap<>(Map.of("", Node.ROOT));
     /// Paths of the nodes in each directory.
     private final Map<String, NavigableSet<String>> content = new HashMap<>();
     private final NavigableSet<Node> expiring = new TreeSet<>(
             Comparator.comparingLong(Node::expiresNs).thenComparing(Node::key));
-    private long index;
+    private volatile long index;
 
     /// @param index the index of the last change
     public Tree(long index) {
@@ -36,7 +37,15 @@ public final class Tree implements Lookup {
         return index;
     }
 
-    /// Sets the index of the last change.
+    /// Finds a file as it was at an index that [#index] has returned. Any thread.
+    ///
+    /// @return empty if there is no such file, or if a later change has begun to replace it
+    public Optional<Node> readFile(String key, long atIndex) {
+        return Optional.ofNullable(nodes.get(key))
+                .filter(node -> !node.dir() && node.modified() <= atIndex);
+    }
+
+    /// Sets the index of the last change, after all its nodes have been put or removed.
     public void advance(long newIndex) {
         index = newIndex;
     }
