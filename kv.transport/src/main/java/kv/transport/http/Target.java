@@ -30,17 +30,24 @@ record Target(String rawPath, String rawQuery, String path, Map<String, List<Str
         int mark = origin.indexOf('?');
         String rawPath = mark < 0 ? origin : origin.substring(0, mark);
         String rawQuery = mark < 0 ? "" : origin.substring(mark);
+        if (mark < 0 && origin.indexOf('%') < 0 && origin.indexOf('#') < 0) {
+            return new Target(rawPath, rawQuery, rawPath, Map.of());
+        }
         var decoder = new QueryStringDecoder(origin);
         return new Target(rawPath, rawQuery, decoder.path(), decoder.parameters());
     }
 
     /// Returns the same target with another path.
     Target at(String other) {
-        return new Target(other, rawQuery, new QueryStringDecoder(other).path(), query);
+        return other.equals(rawPath) ? this
+                : new Target(other, rawQuery, new QueryStringDecoder(other).path(), query);
     }
 
     /// Returns the path without empty, `.` and `..` elements. A trailing slash is kept.
     String cleanPath() {
+        if (!rawPath.contains("//") && !rawPath.contains("/.")) {
+            return rawPath;
+        }
         Deque<String> kept = new ArrayDeque<>();
         for (String element : rawPath.split("/")) {
             if (element.equals("..")) {
