@@ -159,10 +159,14 @@ public final class RequestReader {
         json.endObject();
     }
 
+    /// Messages have few fields, and Protobuf's lookup would build and hash a qualified name.
     private static Optional<FieldDescriptor> find(Descriptor type, String name) {
-        FieldDescriptor named = type.findFieldByName(name);
-        return named != null ? Optional.of(named) : type.getFields().stream()
-                .filter(field -> field.getJsonName().equals(name)).findFirst();
+        for (FieldDescriptor field : type.getFields()) {
+            if (name.equals(field.getName()) || name.equals(field.getJsonName())) {
+                return Optional.of(field);
+            }
+        }
+        return Optional.empty();
     }
 
     private void read(Message.Builder message, FieldDescriptor field, int depth)

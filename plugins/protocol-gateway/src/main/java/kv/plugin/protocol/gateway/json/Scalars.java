@@ -97,11 +97,21 @@ final class Scalars {
     }
 
     private static long signed(String literal, long least, long most) {
-        long value = number(literal).longValueExact();
+        long value = isPlain(literal) ? Long.parseLong(literal) : number(literal).longValueExact();
         if (value < least || value > most) {
             throw new ArithmeticException("out of range");
         }
         return value;
+    }
+
+    /// Whether a number has only digits, without a zero in front, which is the usual form.
+    private static boolean isPlain(String literal) {
+        for (int i = 0; i < literal.length(); i++) {
+            if (literal.charAt(i) < (i == 0 ? '1' : '0') || literal.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Parses an unsigned number. Checks the exponent first: for `1e-500000000` the conversion

@@ -116,6 +116,8 @@ class RequestReaderTest {
         "{\"key\":\"Zm9v!\"} | proto: invalid value for bytes field key: \"Zm9v!\"",
         "{\"limit\":1.5} | proto: invalid value for int64 field limit: 1.5",
         "{\"limit\":\"\"} | proto: invalid value for int64 field limit: \"\"",
+        "{\"limit\":\"07\"} | proto: invalid value for int64 field limit: \"07\"",
+        "{\"limit\":\"+7\"} | proto: invalid value for int64 field limit: \"+7\"",
         "{\"limit\":true} | proto: invalid value for int64 field limit: true",
         "{\"limit\":1e999999999} | proto: invalid value for int64 field limit: 1e999999999",
         "{\"limit\":1e-999999999} | proto: invalid value for int64 field limit: 1e-999999999",
