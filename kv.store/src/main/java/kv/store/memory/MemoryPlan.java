@@ -130,7 +130,8 @@ public record MemoryPlan(long totalBytes, long heapBytes, int processors, int wa
             case COLLECTOR ->
                     percentOfHeap(heapBytes < MIN_G1_HEAP_BYTES ? 11 : 15, Long.MAX_VALUE);
             case BUFFERS -> percentOfOffHeap(40, 1024 * MB);
-            case VALUE_CACHE -> percentOfOffHeap(10, 16 * MB);
+            // Java limits all direct buffers together to the size of the heap.
+            case VALUE_CACHE -> percentOfOffHeap(10, 16 * MB + Math.min(heapBytes / 8, 256 * MB));
             case ENGINE_CACHE -> percentOfOffHeap(25, 8192 * MB);
             case ENGINE_WRITES -> percentOfOffHeap(25, 32 * MB);
             case RUNTIME -> 76 * MB + heapBytes / 20 + threadCount() * 2 * MB;

@@ -29,7 +29,7 @@ public enum MemoryShare {
     COLLECTOR(true),
     /// Direct buffers of sockets.
     BUFFERS(false),
-    /// The cache of the newest values.
+    /// The cache of the newest values, and of those that are read repeatedly.
     VALUE_CACHE(false),
     /// The storage engine's cache.
     ENGINE_CACHE(false),

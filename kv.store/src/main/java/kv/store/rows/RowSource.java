@@ -43,15 +43,14 @@ public final class RowSource {
     public Slice find(long main, long sub) {
         Slice near = findInMemory(main, sub);
         return near != null
-                ? near : remember(main, sub, engine.get(Table.KEY, RevisionKey.of(main, sub)));
+                ? near : remember(main, sub, engine.get(Table.KEY, RevisionKey.of(main, sub)), 0);
     }
 
     /// Like [#find], for many rows, which the engine may read at once.
     ///
     /// @param rowKeys see [RevisionKey]
-    /// @param allBytes size of all rows that the caller reads, in this and other calls. If they do
-    ///     not fit into the cache, they are not added: they would replace all others, and then each
-    ///     other
+    /// @param allBytes size of all rows that the caller reads, in this and other calls; see
+    ///     [ValueCache#putRead]
     public Slice[] findAll(List<byte[]> rowKeys, long allBytes) {
         Slice[] found = new Slice[rowKeys.size()];
         List<byte[]> missing = new ArrayList<>();
@@ -69,8 +68,7 @@ public final class RowSource {
         for (int i = 0; i < found.length; i++) {
             if (found[i] == null && stored.next() instanceof byte[] row) {
                 byte[] key = rowKeys.get(i);
-                found[i] = allBytes > cache.sizeBytes() ? Slice.of(row)
-                        : remember(RevisionKey.main(key), RevisionKey.sub(key), row);
+                found[i] = remember(RevisionKey.main(key), RevisionKey.sub(key), row, allBytes);
             }
         }
         return found;
@@ -82,7 +80,7 @@ public final class RowSource {
         if (near != null) {
             return near;
         }
-        return remember(main, sub, engine.getIfCached(Table.KEY, RevisionKey.of(main, sub)));
+        return remember(main, sub, engine.getIfCached(Table.KEY, RevisionKey.of(main, sub)), 0);
     }
 
     /// Whether [#find] would not have to read from disk. Safe on event loops.
@@ -139,11 +137,12 @@ public final class RowSource {
         return null;
     }
 
-    private Slice remember(long main, long sub, byte[] row) {
+    private Slice remember(long main, long sub, byte[] row, long allBytes) {
         if (row == null) {
             return null;
         }
-        cache.put(main, sub, row, 0, row.length);
-        return Slice.of(row);
+        Slice whole = Slice.of(row);
+        cache.putRead(main, sub, whole, allBytes);
+        return whole;
     }
 }

@@ -5,10 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Random;
+import kv.api.spi.storage.Slice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ValueCacheTest {
+
+    private static final byte[] KILOBYTE = new byte[1000];
 
     private static byte[] value(long main, long sub) {
         byte[] value = new byte[(int) (main * 7 + sub) % 300];
@@ -60,6 +67,82 @@ class ValueCacheTest {
         }
         assertEquals(1 << 20, cache.heldBytes());
         assertArrayEquals(value(1, 0), cache.get(1, 0));
+    }
+
+    @Test
+    void keepsRowsThatAreReadTwiceDespiteWrites() {
+        ValueCache cache = new ValueCache(80 << 20);
+        int rounds = 0;
+        while (readAll(cache, 30_000) > 0) {
+            assertTrue(++rounds < 8, "the rows are still read from the engine");
+            for (long main = 0; main < 20_000; main++) {
+                cache.put(rounds * 100_000 + main, 0, KILOBYTE, 0, KILOBYTE.length);
+            }
+        }
+    }
+
+    @Test
+    void growsNeitherForSingleReadsNorForRepeatedOnesThatDoNotFit() {
+        ValueCache cache = new ValueCache(48 << 20);
+        for (int round = 0; round < 3; round++) {
+            readAll(cache, 40_000);
+        }
+        assertTrue(cache.heldBytes() < 17 << 20, "holds " + cache.heldBytes());
+    }
+
+    @Test
+    void reusesTheMemoryOfRemovedRowsBeforeItGrows() {
+        ValueCache cache = new ValueCache(16 << 20);
+        for (long main = 1; main < 100_000; main++) {
+            cache.put(main, 0, KILOBYTE, 0, KILOBYTE.length);
+            cache.remove(main - 160, 0);
+            assertTrue(cache.contains(Math.max(1, main - 159), 0));
+        }
+        assertEquals(1 << 20, cache.heldBytes());
+    }
+
+    /// Sizes vary so much that rings grow by several steps at once, and after they have wrapped.
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void returnsOnlyCorrectRowsWhileItGrows(long seed) {
+        Random random = new Random(seed);
+        ValueCache cache = new ValueCache((16 << 20) + random.nextInt(8 << 20));
+        Map<Long, byte[]> live = new HashMap<>();
+        int found = 0;
+        for (int step = 1; step < 60_000; step++) {
+            long main = 1 + random.nextInt(step / 4 + 1);
+            byte[] cached = cache.get(main, 0);
+            if (cached != null) {
+                assertArrayEquals(live.get(main), cached);
+                found++;
+            }
+            if (random.nextInt(3) == 0) {
+                cache.remove(main, 0);
+                live.remove(main);
+            } else if (cached == null) {
+                byte[] row = live.computeIfAbsent(main, absent -> randomRow(random));
+                cache.putRead(main, 0, Slice.of(row), random.nextBoolean() ? 0 : Long.MAX_VALUE);
+            }
+        }
+        assertTrue(found > 10_000, "found " + found);
+    }
+
+    private static byte[] randomRow(Random random) {
+        byte[] row = new byte[random.nextInt(random.nextInt(500) == 0 ? 100_000 : 600)];
+        random.nextBytes(row);
+        return row;
+    }
+
+    /// Reads rows of a kilobyte as a list does, and returns how many were not cached.
+    private static int readAll(ValueCache cache, int count) {
+        int misses = 0;
+        for (long main = 1; main <= count; main++) {
+            if (cache.get(main, 0) == null) {
+                cache.putRead(main, 0, Slice.of(KILOBYTE), 0);
+                misses++;
+            }
+        }
+        return misses;
     }
 
     @Test
