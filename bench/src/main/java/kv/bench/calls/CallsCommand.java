@@ -43,11 +43,11 @@ public final class CallsCommand implements Callable<Integer> {
     private long seed;
 
     @Option(names = "--warmup", description = "Seconds of each load before it is measured.",
-            defaultValue = "0.7")
+            defaultValue = "1.5")
     private double warmupS;
 
     @Option(names = "--seconds", description = "Seconds for which each load is measured.",
-            defaultValue = "0.4")
+            defaultValue = "0.7")
     private double seconds;
 
     @Option(names = "--clients", description = "Clients that make a cheap call at once.",
