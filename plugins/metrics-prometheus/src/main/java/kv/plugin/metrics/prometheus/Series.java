@@ -2,6 +2,7 @@ package kv.plugin.metrics.prometheus;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -9,15 +10,22 @@ import java.util.function.Supplier;
 /// Thread-safe.
 ///
 /// Scrapes are too rare for Java to optimize their code. So the text before each value is made only
-/// once, at the first scrape.
+/// once, at the first scrape, and the lines are made again only when a value has changed.
 final class Series {
+
+    private static final int NUMBER_BYTES = 24;
 
     private final Supplier<List<String>> names;
     private final Supplier<double[]> values;
     private volatile byte[][] encodedNames;
+    /// Null before the first scrape.
+    private volatile Lines last;
+
+    private record Lines(double[] numbers, byte[] text) {
+    }
 
     /// @param names returns the name of each line with its labels, as made by [#name]
-    /// @param values returns the present value of each line
+    /// @param values returns the present value of each line, in a new array
     Series(Supplier<List<String>> names, Supplier<double[]> values) {
         this.names = names;
         this.values = values;
@@ -42,11 +50,22 @@ final class Series {
     }
 
     void writeTo(ByteArrayOutputStream out) {
-        byte[][] starts = encodedNames();
         double[] numbers = values.get();
+        Lines lines = last;
+        if (lines == null || !Arrays.equals(lines.numbers(), numbers)) {
+            lines = new Lines(numbers, format(numbers));
+            last = lines;
+        }
+        out.writeBytes(lines.text());
+    }
+
+    private byte[] format(double[] numbers) {
+        byte[][] starts = encodedNames();
+        var out = new ByteArrayOutputStream(starts.length * (starts[0].length + NUMBER_BYTES));
         for (int i = 0; i < starts.length; i++) {
             writeLine(starts[i], numbers[i], out);
         }
+        return out.toByteArray();
     }
 
     private static void writeLine(byte[] name, double value, ByteArrayOutputStream out) {

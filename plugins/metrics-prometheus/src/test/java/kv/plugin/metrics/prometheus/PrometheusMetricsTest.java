@@ -63,6 +63,21 @@ class PrometheusMetricsTest {
         }
 
         @Test
+        void showsEachChangeBetweenScrapes() {
+            var histogram = registry.histogram("h", "H.", Map.of(), 1);
+            histogram.observe(2);
+            String first = text();
+            assertEquals(first, text());
+            histogram.observe(0);
+            assertTrue(text().endsWith("""
+                    h_bucket{le="1"} 1
+                    h_bucket{le="+Inf"} 2
+                    h_count 2
+                    h_sum 2
+                    """));
+        }
+
+        @Test
         void writesBucketsAsGoDoes() {
             registry.histogram("h", "H.", Map.of(), 0.001, 1, 1_048_576).observe(0.5);
             assertEquals("""
