@@ -149,6 +149,13 @@ public final class Dialer {
         return dialed;
     }
 
+    /// Connects to a known address of a URL, without TLS and without a proxy.
+    public CompletableFuture<Channel> dialDirectly(URI url, SocketAddress address) {
+        CompletableFuture<Channel> connected = new CompletableFuture<>();
+        race(transports.forUrl(url), List.of(address), connected);
+        return connected;
+    }
+
     /// Completes when the certificates that a URL needs have been read.
     CompletableFuture<?> ready(URI url) {
         try {
@@ -266,17 +273,21 @@ public final class Dialer {
 
     private void race(NettyTransport transport, URI url, CompletableFuture<Channel> connected) {
         try {
-            List<SocketAddress> addresses = transport.addresses(url, loops);
-            ChannelFactory<Channel> channels = () -> transport.newChannel(loops);
-            var bootstrap = new Bootstrap().channelFactory(channels)
-                    .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs);
-            if (addresses.getFirst() instanceof InetSocketAddress) {
-                route.local().ifPresent(local -> bootstrap.localAddress(local, 0));
-            }
-            new ConnectRace(loops, bootstrap, addresses, connected).start();
+            race(transport, transport.addresses(url, loops), connected);
         } catch (IOException | RuntimeException e) {
             connected.completeExceptionally(e);
         }
+    }
+
+    private void race(NettyTransport transport, List<SocketAddress> addresses,
+            CompletableFuture<Channel> connected) {
+        ChannelFactory<Channel> channels = () -> transport.newChannel(loops);
+        var bootstrap = new Bootstrap().channelFactory(channels)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs);
+        if (addresses.getFirst() instanceof InetSocketAddress) {
+            route.local().ifPresent(local -> bootstrap.localAddress(local, 0));
+        }
+        new ConnectRace(loops, bootstrap, addresses, connected).start();
     }
 
     /// Returns the `Host` header for a URL. It is empty for Unix sockets (RFC 9110 §7.2).

@@ -1,10 +1,13 @@
 package kv.plugin.proxy.tcp;
 
 import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import kv.api.spi.program.ProgramRefusal;
 import kv.net.HostPort;
+import kv.net.IpAddresses;
 import kv.net.Url;
 import kv.transport.netty.Transports;
 import kv.transport.peer.client.Dialer;
@@ -14,6 +17,8 @@ final class Backend {
 
     private final String address;
     private final URI url;
+    /// Present if the host is an IP address that needs no lookup.
+    private final Optional<InetSocketAddress> literal;
     private final Transports transports;
     private final int priority;
     private final int weight;
@@ -31,6 +36,7 @@ final class Backend {
     Backend(String address, URI url, Transports transports, int priority, int weight) {
         this.address = address;
         this.url = url;
+        this.literal = literal(Url.of(url));
         this.transports = transports;
         this.priority = priority;
         this.weight = weight;
@@ -42,6 +48,13 @@ final class Backend {
         } catch (IllegalArgumentException _) {
             throw new ProgramRefusal("failed to resolve endpoint host: " + address.host());
         }
+    }
+
+    /// The transport replaces the wildcard, and looks up the zone of a link-local address.
+    private static Optional<InetSocketAddress> literal(Url url) {
+        return !url.isTcp() ? Optional.empty() : IpAddresses.parse(url.host())
+                .filter(host -> !host.isAnyLocalAddress() && !host.isLinkLocalAddress())
+                .map(host -> new InetSocketAddress(host, url.address().port()));
     }
 
     String address() {
@@ -66,7 +79,9 @@ final class Backend {
     /// @return completes on the dialer's event loop; may fail on any thread
     CompletableFuture<Channel> connect(Dialer dialer) {
         var connected = new CompletableFuture<Channel>();
-        dialer.over(transports).dial(url).whenComplete((channel, failure) -> {
+        Dialer own = dialer.over(transports);
+        var dialed = literal.isPresent() ? own.dialDirectly(url, literal.get()) : own.dial(url);
+        dialed.whenComplete((channel, failure) -> {
             active = failure == null;
             if (failure == null) {
                 connected.complete(channel);

@@ -1,5 +1,7 @@
 package kv.plugin.proxy.tcp;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -14,11 +16,13 @@ final class Backends {
     private static final int RARELY = 100;
 
     private final List<Backend> all;
+    private final List<Backend> byPriority;
     private final RandomGenerator random;
     private int turn;
 
     Backends(List<Backend> all, RandomGenerator random) {
         this.all = List.copyOf(all);
+        this.byPriority = all.stream().sorted(Comparator.comparingInt(Backend::priority)).toList();
         this.random = random;
     }
 
@@ -28,14 +32,15 @@ final class Backends {
 
     /// Selects the endpoint for the next connection; empty if no endpoint is active.
     synchronized Optional<Backend> next() {
-        List<Backend> active = all.stream().filter(Backend::active).toList();
-        int best = active.stream().mapToInt(Backend::priority).min().orElse(0);
-        List<Backend> candidates =
-                active.stream().filter(backend -> backend.priority() == best).toList();
-        List<Backend> weighted =
-                candidates.stream().filter(backend -> backend.weight() > 0).toList();
-        List<Backend> others =
-                candidates.stream().filter(backend -> backend.weight() == 0).toList();
+        List<Backend> weighted = new ArrayList<>();
+        List<Backend> others = new ArrayList<>();
+        int best = Integer.MAX_VALUE;
+        for (Backend backend : byPriority) {
+            if (backend.priority() <= best && backend.active()) {
+                best = backend.priority();
+                (backend.weight() > 0 ? weighted : others).add(backend);
+            }
+        }
         if (weighted.isEmpty()) {
             return inTurn(others);
         }
