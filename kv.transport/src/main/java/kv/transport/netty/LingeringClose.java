@@ -31,7 +31,10 @@ public final class LingeringClose extends ChannelInboundHandlerAdapter {
         channel.pipeline().addFirst(new LingeringClose());
         gate.hold(channel, false);
         shutdownOutput(duplex);
-        channel.eventLoop().schedule(() -> channel.close(), LINGER_MS, TimeUnit.MILLISECONDS);
+        var timer = channel.eventLoop()
+                .schedule(() -> channel.close(), LINGER_MS, TimeUnit.MILLISECONDS);
+        // It would keep the closed connection in the heap, and wake the event loop for nothing.
+        channel.closeFuture().addListener(closed -> timer.cancel(false));
     }
 
     /// Shuts down the sending half. Over TLS, close_notify is sent first: without it, clients would
