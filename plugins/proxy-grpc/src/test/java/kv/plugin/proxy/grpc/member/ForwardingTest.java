@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import kv.api.KvException;
 import kv.api.StatusCode;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.PutResponse;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.service.AwaitedReply;
+import kv.api.service.CallContext;
 import kv.api.service.ClientCall;
 import kv.api.service.KvService;
 import kv.api.service.Reply;
@@ -93,6 +95,19 @@ class ForwardingTest {
         assertEquals(7, forwarded.getFirst().deadlineNs());
         assertTrue(forwarded.getFirst().cancelled());
         assertEquals(List.of("a"), calledEndpoints);
+    }
+
+    @Test
+    void passesOnTheLoginAndNamesTheClientInPrintableCharacters() {
+        ClientCall sent = ClientCall.unlimited()
+                .with(Map.of("token", "t", "other", "o", "x-forwarded-for", "a\tb"));
+        var call = (CallContext) Proxy.newProxyInstance(CallContext.class.getClassLoader(),
+                new Class<?>[] {CallContext.class}, (_, method, arguments) ->
+                        method.getName().equals("peer") ? "[::1]:7"
+                                : method.invoke(sent, arguments));
+        proxyOfSilentMember().range(call, RangeRequest.getDefaultInstance(), new AwaitedReply<>());
+        assertEquals(Map.of("token", "t", "x-forwarded-for", "a?b, ::1",
+                "grpcgateway-accept", "application/grpc"), forwarded.getFirst().metadata());
     }
 
     @Test
