@@ -11,7 +11,9 @@ final class LeaseIds {
     /// @param complaint the start of the error message
     static long parse(String text, String complaint) {
         try {
-            return Long.parseLong(text, RADIX);
+            // kvsh prints a negative id without a sign, and etcdctl with one.
+            return text.startsWith("-")
+                    ? Long.parseLong(text, RADIX) : Long.parseUnsignedLong(text, RADIX);
         } catch (NumberFormatException e) {
             throw Kvsh.badArguments(complaint + " (strconv.ParseInt: parsing \"" + text
                     + "\": invalid syntax), expecting ID in Hex");
