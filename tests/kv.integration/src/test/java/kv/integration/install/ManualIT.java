@@ -33,7 +33,7 @@ class ManualIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '>', textBlock = """
-            kvsh lo                       > lock locks log
+            kvsh lo                       > lock log locks
             kvsh lease ?                  > grant keep-alive list revoke timetolive
             kvsh --endpoints a:1 lease gr > grant
             kvsh put --prev               > --prev-kv
