@@ -35,6 +35,7 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
     private long firstReadRevision;
     private boolean hasWritten;
     private long plannedJournalBytes;
+    private long leaseChangeCount;
 
     /// What was done, or would be done.
     ///
@@ -48,8 +49,10 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
     /// @param tooLargeToUndo whether the change has too many keys for `keys/undo`
     /// @param undoShare its share of the keys that `keys/undo` can remember for one action, which
     ///     may consist of several imports
+    /// @param leaseChanges the number of overwritten keys that get another lease, or lose theirs
     record Copied(long created, long replaced, long same, long kept, List<OutcomeGroup> groups,
-            long revision, boolean wrote, boolean tooLargeToUndo, double undoShare) {
+            long revision, boolean wrote, boolean tooLargeToUndo, double undoShare,
+            long leaseChanges) {
     }
 
     BulkWrite(Visit visit, Masks masks, Journals journals, Journal journal) {
@@ -91,7 +94,7 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
                 counts.count(Outcome.SAME), counts.count(Outcome.KEPT), groups.list(),
                 firstReadRevision, hasWritten,
                 isPreview() ? plannedJournalBytes > Journal.MAX_BYTES : !journal.isComplete(),
-                (double) plannedJournalBytes / Journal.MAX_BYTES);
+                (double) plannedJournalBytes / Journal.MAX_BYTES, leaseChangeCount);
     }
 
     private boolean isPreview() {
@@ -105,6 +108,11 @@ final class BulkWrite implements Outcomes, ObservedKeys.Observer {
                 ? Outcome.REPLACED : outcome;
         groups.add(shown, key);
         plannedJournalBytes += Journal.bytesFor(key);
+    }
+
+    @Override
+    public void onLeaseChange() {
+        leaseChangeCount++;
     }
 
     @Override

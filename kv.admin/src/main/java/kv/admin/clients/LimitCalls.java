@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import kv.admin.frame.Call;
 import kv.admin.frame.Inline;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
+import kv.admin.frame.TypedNumbers;
 import kv.admin.frame.Values;
 import kv.admin.frame.Visit;
 import kv.client.limit.ClientLimit;
@@ -62,7 +64,8 @@ final class LimitCalls {
                 .needs("kind", Type.STRING, KIND_HELP)
                 .needs("name", Type.STRING, NAME_HELP)
                 .takes("requests", Type.INTEGER, "Requests per second at each member; 0 blocks.")
-                .takes("bytes", Type.INTEGER, "Bytes per second at each member.")
+                .takes("bytes", Type.AMOUNT, "Bytes per second at each member. A text can have a"
+                        + " unit, as in 100 KiB.")
                 .returns(Done.class, LimitCalls::onSet);
     }
 
@@ -92,11 +95,13 @@ final class LimitCalls {
         if (!values.has("requests") && !values.has("bytes")) {
             throw Refusal.invalid("A limit needs a number of requests or of bytes.");
         }
-        return new ClientLimit(subject(values), rate(values, "requests"), rate(values, "bytes"));
+        return new ClientLimit(subject(values), rate(values, "requests", TypedNumbers::whole),
+                rate(values, "bytes", TypedNumbers::bytes));
     }
 
-    private static OptionalLong rate(Values values, String name) {
-        return values.has(name) ? OptionalLong.of(values.number(name, 0)) : OptionalLong.empty();
+    private static OptionalLong rate(Values values, String name, ToLongFunction<String> parser) {
+        return values.has(name)
+                ? OptionalLong.of(parser.applyAsLong(values.text(name))) : OptionalLong.empty();
     }
 
     private static ClientLimit.Subject subject(Values values) {

@@ -18,6 +18,8 @@ public record Parameter(String name, Type type, boolean required, String summary
         SECRET,
         /// A whole number, or the text of a field with one; see [TypedNumbers#findWhole].
         INTEGER,
+        /// A whole number of bytes or seconds, or a text with a unit; see [TypedNumbers].
+        AMOUNT,
         /// `true` or `false`.
         BOOLEAN,
         /// A list.

@@ -1,5 +1,6 @@
 package kv.admin.frame;
 
+import java.math.BigInteger;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
@@ -15,7 +16,9 @@ public final class TypedNumbers {
     /// Commas only between groups of three digits, because `1,5` may mean a fraction.
     private static final Pattern WHOLE =
             Pattern.compile("-?(?:[0-9]{1,18}|[0-9]{1,3}(?:,[0-9]{3}){1,5})");
-    private static final Pattern LEASE_ID = Pattern.compile("[0-9a-fA-F]{1,16}");
+    private static final Pattern LEASE_ID = Pattern.compile("-?[0-9a-fA-F]{1,16}");
+    /// Too long for a hexadecimal ID.
+    private static final Pattern DECIMAL_LEASE_ID = Pattern.compile("-?[1-9][0-9]{16,18}");
 
     private TypedNumbers() {
     }
@@ -32,13 +35,22 @@ public final class TypedNumbers {
         return findWhole(text).orElseThrow(() -> refusal(text, "a whole number, such as 4438"));
     }
 
-    /// Reads the ID of a lease, with or without leading zeros. An empty text is 0, for no lease.
+    /// Reads the ID of a lease: hexadecimal, with or without leading zeros, or as the long decimal
+    /// number that JSON output has. An empty text is 0, for no lease.
     public static long leaseId(String text) {
+        return text.isBlank() ? 0 : findLeaseId(text).orElseThrow(
+                () -> refusal(text, "the hexadecimal ID of a lease, such as 694d81a1b2c3d4e5"));
+    }
+
+    private static OptionalLong findLeaseId(String text) {
         String digits = text.strip();
-        if (!digits.isEmpty() && !LEASE_ID.matcher(digits).matches()) {
-            throw refusal(text, "the hexadecimal ID of a lease, such as 694d81a1b2c3d4e5");
+        boolean isHex = LEASE_ID.matcher(digits).matches();
+        if (!isHex && !DECIMAL_LEASE_ID.matcher(digits).matches()) {
+            return OptionalLong.empty();
         }
-        return digits.isEmpty() ? 0 : Long.parseUnsignedLong(digits, 16);
+        var id = new BigInteger(digits, isHex ? 16 : 10);
+        return isHex || id.bitLength() < Long.SIZE
+                ? OptionalLong.of(id.longValue()) : OptionalLong.empty();
     }
 
     /// Reads a size by the rules of [SizeText#parse], which flags and kvsh follow too.

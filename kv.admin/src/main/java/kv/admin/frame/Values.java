@@ -23,7 +23,7 @@ public final class Values {
 
     private static final String BASE64 = "64";
     private static final Set<Type> LOGGED =
-            EnumSet.of(Type.STRING, Type.INTEGER, Type.BOOLEAN, Type.KEY, Type.ARRAY);
+            EnumSet.of(Type.STRING, Type.INTEGER, Type.AMOUNT, Type.BOOLEAN, Type.KEY, Type.ARRAY);
     private static final int MAX_LOGGED = 2_000;
 
     private final List<Parameter> declared;
@@ -103,7 +103,7 @@ public final class Values {
                         case ARRAY -> "a list.";
                         case OBJECT -> "an object.";
                         case BOOLEAN -> "true or false.";
-                        case INTEGER -> "a whole number.";
+                        case INTEGER, AMOUNT -> "a whole number.";
                         default -> "text.";
                     });
         }
@@ -116,6 +116,7 @@ public final class Values {
             case BOOLEAN -> value instanceof JsonPrimitive one && one.isBoolean();
             case INTEGER -> value instanceof JsonPrimitive one
                     && TypedNumbers.findWhole(one.getAsString()).isPresent();
+            case AMOUNT -> value instanceof JsonPrimitive one && !one.isBoolean();
             case STRING, SECRET, KEY, VALUE -> value instanceof JsonPrimitive one && one.isString();
         };
     }

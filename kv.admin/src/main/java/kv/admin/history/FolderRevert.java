@@ -88,7 +88,8 @@ final class FolderRevert {
         return new Confirmation(GraveAction.REVERT_KEYS.question(
                 plan.writes() + (plan.writes() == 1 ? " key" : " keys"), plan.from())
                 + (deleted == 0 ? "" : " That deletes " + deleted + ".")
-                + (plan.leased() == 0 ? "" : " " + plan.leased() + " will expire with a lease."),
+                + (plan.leased() == 0 ? ""
+                        : " Afterwards, " + plan.leased() + " will expire with a lease."),
                 deleted == 0 ? "" : Long.toString(deleted), List.of());
     }
 

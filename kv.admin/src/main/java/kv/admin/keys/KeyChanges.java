@@ -17,15 +17,12 @@ import kv.api.ErrorCode;
 import kv.api.KvException;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.DeleteRangeRequest;
-import kv.api.pb.etcdserverpb.LeaseGrantRequest;
-import kv.api.pb.etcdserverpb.LeaseRevokeRequest;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
 import kv.api.pb.mvccpb.KeyValue;
-import kv.api.service.LeaseService;
 import kv.client.history.ChangeSource;
 import kv.client.history.LaterDeletions;
 import kv.client.history.LeaseRestorePolicy;
@@ -83,22 +80,17 @@ record KeyChanges(Masks masks) {
         return put(visit, put.build());
     }
 
-    /// After an error the lease stays until it expires, because the key may have been written.
     private Result saveWithNewLease(Visit visit, PutRequest.Builder put) {
         if (visit.values().has("lease")) {
             throw Refusal.invalid("Send either lease or ttl, not both.");
         }
-        long lease = visit.ask(LeaseService.class, LeaseService::leaseGrant, LeaseGrantRequest
-                .newBuilder().setTTL(TypedNumbers.seconds(visit.values().text("ttl"))).build())
-                .getID();
+        long lease = NewLease.grant(visit, TypedNumbers.seconds(visit.values().text("ttl")));
         Result result = put(visit, put.setLease(lease).build());
         if (result.done()) {
             return new Result(true, result.revision(), Optional.empty(), List.of(), List.of(),
                     Optional.of(Long.toHexString(lease)));
         }
-        // Without waiting: it has no keys, and may have expired already.
-        visit.cluster().start(LeaseService.class, LeaseService::leaseRevoke,
-                LeaseRevokeRequest.newBuilder().setID(lease).build());
+        NewLease.discard(visit, lease);
         return result;
     }
 

@@ -77,7 +77,8 @@ public final class LeasesArea {
                         .needs("id", Type.STRING, ID)
                         .returns(Keys.class, LeasesArea::keys),
                 Call.change("leases/grant", "Creates a lease.")
-                        .needs("seconds", Type.INTEGER, "The time until it expires.")
+                        .needs("seconds", Type.AMOUNT, "The time until it expires. A text can have"
+                                + " a unit, as in 15 min.")
                         .returns(Granted.class, LeasesArea::grant),
                 Call.change("leases/revoke", "Ends a lease and deletes its keys.")
                         .needs("id", Type.STRING, ID)
@@ -130,10 +131,7 @@ public final class LeasesArea {
     }
 
     private static Granted grant(Visit visit) {
-        long seconds = visit.values().number("seconds", 0);
-        if (seconds < 1) {
-            throw Refusal.invalid("A lease lasts at least one second.");
-        }
+        long seconds = TypedNumbers.seconds(visit.values().text("seconds"));
         LeaseGrantResponse lease = visit.ask(LeaseService.class, LeaseService::leaseGrant,
                 LeaseGrantRequest.newBuilder().setTTL(seconds).build());
         return new Granted(Long.toHexString(lease.getID()), lease.getTTL());

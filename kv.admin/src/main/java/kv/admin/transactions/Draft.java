@@ -3,6 +3,8 @@ package kv.admin.transactions;
 import com.google.gson.JsonElement;
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import kv.admin.frame.Parameter;
 import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Refusal;
@@ -16,13 +18,14 @@ import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.client.keys.KeyRange;
+import kv.client.leases.LockKeys;
 
 /// A transaction as users write it. Immutable.
 ///
 /// @param conditions what is compared
 /// @param then operations if all conditions hold
 /// @param otherwise operations if not
-record Draft(List<Compare> conditions, List<RequestOp> then, List<RequestOp> otherwise) {
+record Draft(List<Compare> conditions, List<Operation> then, List<Operation> otherwise) {
 
     private static final int MAX_PAIRS = 100;
     private static final List<Parameter> CONDITION = List.of(
@@ -37,7 +40,12 @@ record Draft(List<Compare> conditions, List<RequestOp> then, List<RequestOp> oth
             new Parameter("prefix", Type.BOOLEAN, false, ""),
             new Parameter("value", Type.VALUE, false, ""),
             new Parameter("lease", Type.STRING, false, ""),
+            new Parameter("ttl", Type.STRING, false, ""),
             new Parameter("keepLease", Type.BOOLEAN, false, ""));
+
+    /// @param ttlSeconds the time of the lease that a put has yet to get; 0 if it needs none
+    record Operation(RequestOp request, long ttlSeconds) {
+    }
 
     /// Reads the parameters `if`, `then` and `else`.
     ///
@@ -90,7 +98,7 @@ record Draft(List<Compare> conditions, List<RequestOp> then, List<RequestOp> oth
         return text.isEmpty() ? 0 : TypedNumbers.whole(text.toStringUtf8());
     }
 
-    private static RequestOp operation(Values values) {
+    private static Operation operation(Values values) {
         KeyRange keys = values.flag("prefix") ? KeyRange.prefix(values.bytes("key"))
                 : KeyRange.key(key(values));
         var operation = RequestOp.newBuilder();
@@ -101,42 +109,32 @@ record Draft(List<Compare> conditions, List<RequestOp> then, List<RequestOp> oth
                     .setKey(keys.start()).setRangeEnd(keys.end()));
             default -> throw Refusal.invalid("An operation is put, get or delete.");
         };
-        return complete.build();
+        return new Operation(complete.build(), complete.hasRequestPut() && values.has("ttl")
+                ? TypedNumbers.seconds(values.text("ttl")) : 0);
     }
 
     private static PutRequest put(Values values) {
-        if (values.flag("keepLease") && values.has("lease")) {
-            throw Refusal.invalid("Send either lease or keepLease, not both.");
+        if (Stream.of(values.has("lease"), values.has("ttl"), values.flag("keepLease"))
+                .filter(Boolean::booleanValue).count() > 1) {
+            throw Refusal.invalid("Send only one of lease, ttl and keepLease.");
+        }
+        long lease = TypedNumbers.leaseId(values.text("lease"));
+        if (LockKeys.nameOf(key(values), lease).isPresent()) {
+            throw Refusal.invalid(LockKeys.EXPLANATION);
         }
         return PutRequest.newBuilder().setKey(key(values)).setValue(values.bytes("value"))
-                .setLease(TypedNumbers.leaseId(values.text("lease")))
-                .setIgnoreLease(values.flag("keepLease")).build();
+                .setLease(lease).setIgnoreLease(values.flag("keepLease")).build();
     }
 
-    /// The transaction as it is written, for a preview.
-    TxnRequest written() {
-        return TxnRequest.newBuilder().addAllCompare(conditions).addAllSuccess(then)
-                .addAllFailure(otherwise).build();
+    /// The operations that run if the conditions hold, or if they do not.
+    List<Operation> branch(boolean holds) {
+        return holds ? then : otherwise;
     }
 
-    /// The transaction for the cluster.
-    TxnRequest request() {
-        return new Draft(conditions, then.stream().map(Draft::alsoForNewKey).toList(),
-                otherwise.stream().map(Draft::alsoForNewKey).toList()).written();
-    }
-
-    /// Servers refuse to keep the lease of a key that does not exist. A nested transaction decides
-    /// that in the same step as the write.
-    private static RequestOp alsoForNewKey(RequestOp operation) {
-        PutRequest put = operation.getRequestPut();
-        if (!put.getIgnoreLease()) {
-            return operation;
-        }
-        return RequestOp.newBuilder().setRequestTxn(TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder().setKey(put.getKey()).setCreateRevision(0)
-                        .setTarget(CompareTarget.CREATE).setResult(CompareResult.GREATER))
-                .addSuccess(operation)
-                .addFailure(RequestOp.newBuilder()
-                        .setRequestPut(put.toBuilder().setIgnoreLease(false)))).build();
+    /// The transaction, with a request for each of its operations.
+    TxnRequest request(Function<Operation, RequestOp> requestOf) {
+        return TxnRequest.newBuilder().addAllCompare(conditions)
+                .addAllSuccess(then.stream().map(requestOf).toList())
+                .addAllFailure(otherwise.stream().map(requestOf).toList()).build();
     }
 }

@@ -9,13 +9,18 @@ import kv.admin.frame.Confirmation;
 import kv.admin.frame.Masks;
 import kv.admin.frame.Refusal;
 import kv.admin.keys.Part;
+import kv.admin.transactions.Draft.Operation;
+import kv.api.ErrorCode;
+import kv.api.KvException;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.client.call.Caller;
 import kv.client.keys.KeySpace;
 import kv.client.keys.TxnPreview;
+import kv.client.leases.LeaseReader;
 
 /// What a transaction would do now, as the page shows it.
 ///
@@ -40,11 +45,17 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
     }
 
     /// The lease of a key before and after a put, in hex; empty for none.
-    record LeaseChange(String before, String after) {
+    ///
+    /// @param seconds the time of the new lease, if the put gets one; otherwise 0
+    record LeaseChange(String before, String after, long seconds) {
 
-        static LeaseChange of(KeyValue now, PutRequest put) {
+        static LeaseChange of(KeyValue now, PutRequest put, long seconds) {
             return new LeaseChange(hex(now.getLease()),
-                    hex(put.getIgnoreLease() ? now.getLease() : put.getLease()));
+                    hex(put.getIgnoreLease() ? now.getLease() : put.getLease()), seconds);
+        }
+
+        boolean changes() {
+            return seconds > 0 || !before.equals(after);
         }
 
         private static String hex(long lease) {
@@ -62,14 +73,22 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
     }
 
     /// Finds out what a transaction would do.
-    static DryRun of(Draft draft, KeySpace keys, Masks masks) {
+    static DryRun of(Draft draft, Caller cluster, Masks masks) {
         draft.conditions().forEach(condition -> checkNotRevealing(condition, masks));
-        TxnPreview preview = TxnPreview.of(
-                draft.written(), new TxnPreview.Detail(SAMPLE, true, false), keys::txn);
-        List<TxnPreview.Step> steps = preview.steps();
+        TxnPreview preview = TxnPreview.of(draft.request(Operation::request),
+                new TxnPreview.Detail(SAMPLE, true, false), KeySpace.of(cluster)::txn);
+        List<Operation> branch = draft.branch(preview.comparisonsHold());
+        checkLeasesExist(branch, new LeaseReader(cluster));
         return new DryRun(preview.comparisonsHold(), preview.revision(),
-                IntStream.range(0, steps.size())
-                        .mapToObj(i -> effect(steps.get(i), masks, i < SAMPLE)).toList());
+                IntStream.range(0, branch.size()).mapToObj(i -> effect(branch.get(i),
+                        preview.steps().get(i).currentKeys(), masks, i < SAMPLE)).toList());
+    }
+
+    private static void checkLeasesExist(List<Operation> branch, LeaseReader leases) {
+        if (branch.stream().map(one -> one.request().getRequestPut().getLease()).distinct()
+                .anyMatch(lease -> lease != 0 && !leases.exists(lease))) {
+            throw new KvException(ErrorCode.LEASE_NOT_FOUND);
+        }
     }
 
     /// Comparisons with `<` and `>` would reveal a value byte by byte, without an audit record.
@@ -82,9 +101,9 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
         }
     }
 
-    private static Effect effect(TxnPreview.Step step, Masks masks, boolean compares) {
-        RequestOp operation = step.operation();
-        RangeResponse found = step.currentKeys();
+    private static Effect effect(
+            Operation step, RangeResponse found, Masks masks, boolean compares) {
+        RequestOp operation = step.request();
         List<Pair> sample = found.getKvsList().stream().map(pair -> Pair.of(pair, masks)).toList();
         if (!operation.hasRequestPut()) {
             boolean deletes = operation.hasRequestDeleteRange();
@@ -97,7 +116,8 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
         KeyValue now = sample.isEmpty() ? KeyValue.getDefaultInstance() : found.getKvs(0);
         return new Effect("put", Blob.of(put.getKey()), found.getCount(), sample,
                 Optional.of(Blob.of(put.getValue(), MAX_PREVIEW_BYTES)),
-                Optional.of(LeaseChange.of(now, put)), compares && !masks.hide(put.getKey())
+                Optional.of(LeaseChange.of(now, put, step.ttlSeconds())),
+                compares && !masks.hide(put.getKey())
                         ? Part.compare(now.getValue(), put.getValue()) : List.of());
     }
 
@@ -106,7 +126,7 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
     Confirmation confirmation() {
         long puts = effects.stream().filter(effect -> effect.what().equals("put")).count();
         long leased = effects.stream().flatMap(effect -> effect.lease().stream())
-                .filter(lease -> !lease.before().equals(lease.after())).count();
+                .filter(LeaseChange::changes).count();
         long deleted = effects.stream().filter(effect -> effect.what().equals("delete"))
                 .mapToLong(Effect::keys).sum();
         List<String> sample = effects.stream().filter(effect -> effect.what().equals("delete"))

@@ -8,7 +8,6 @@ import kv.admin.frame.Parameter.Type;
 import kv.admin.frame.Visit;
 import kv.api.pb.etcdserverpb.ResponseOp;
 import kv.api.pb.etcdserverpb.TxnResponse;
-import kv.client.keys.KeySpace;
 
 /// The page `/transactions`: compare keys, then change them, atomically.
 ///
@@ -16,8 +15,9 @@ import kv.client.keys.KeySpace;
 public record TransactionsArea(Masks masks) {
 
     private static final String OPERATIONS = " Each has do (put, get or delete), key, and depending"
-            + " on it value, lease, or prefix for all keys that begin with key. A put without"
-            + " lease removes the key's lease, unless keepLease is true.";
+            + " on it value, lease, or prefix for all keys that begin with key. Instead of lease, a"
+            + " put can have ttl, a duration such as 2h, or keepLease. Without any of them, it"
+            + " removes the key's lease.";
 
     /// The result of a transaction.
     ///
@@ -52,19 +52,18 @@ public record TransactionsArea(Masks masks) {
     }
 
     private DryRun attempt(Visit visit) {
-        return DryRun.of(Draft.of(visit.values()), KeySpace.of(visit.cluster()), masks);
+        return DryRun.of(Draft.of(visit.values()), visit.cluster(), masks);
     }
 
     private Outcome run(Visit visit) {
-        TxnResponse done = KeySpace.of(visit.cluster())
-                .txn(Draft.of(visit.values()).request());
+        TxnResponse done = new DraftRun(Draft.of(visit.values()), visit).run();
         return new Outcome(done.getSucceeded(), done.getHeader().getRevision(),
                 done.getResponsesList().stream().map(this::result).toList());
     }
 
     private Result result(ResponseOp response) {
         return switch (response.getResponseCase()) {
-            case RESPONSE_PUT, RESPONSE_TXN -> new Result("put", 1, List.of());
+            case RESPONSE_PUT -> new Result("put", 1, List.of());
             case RESPONSE_DELETE_RANGE -> new Result("delete",
                     response.getResponseDeleteRange().getDeleted(), List.of());
             default -> new Result("get", response.getResponseRange().getCount(),

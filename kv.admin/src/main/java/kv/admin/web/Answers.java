@@ -37,8 +37,8 @@ final class Answers {
             ErrorCode.NO_SPACE, "The space quota is used up. Reclaim the space on the page"
                     + " Overview. kvd removes old history by itself with"
                     + " --auto-compaction-mode=space.",
-            ErrorCode.LEASE_NOT_FOUND, "There is no such lease; it may have expired. Save the"
-                    + " value with another lease, or with none.");
+            ErrorCode.LEASE_NOT_FOUND, "There is no such lease; it may have expired. Choose"
+                    + " another lease, a duration, or that the key never expires.");
 
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping()
             .registerTypeHierarchyAdapter(Optional.class, (JsonSerializer<Optional<?>>)

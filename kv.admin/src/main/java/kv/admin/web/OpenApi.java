@@ -144,7 +144,7 @@ final class OpenApi {
             case ARRAY -> object("type", "array");
             case OBJECT -> object("type", "object");
             case BOOLEAN -> object("type", "boolean");
-            case INTEGER -> object("type", "integer", "format", "int64");
+            case INTEGER, AMOUNT -> object("type", "integer", "format", "int64");
             case SECRET -> object("type", "string", "format", "password");
             case STRING, KEY, VALUE -> object("type", "string");
         };

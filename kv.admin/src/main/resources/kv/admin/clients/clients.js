@@ -8,7 +8,7 @@ import { bytes, millis, number, rate } from "../frame/format.js";
 import { drawTable } from "../frame/table.js";
 import { linksOf } from "../cluster/links.js";
 import { keepFresh, missing, reporter } from "../cluster/page.js";
-import { followPresent } from "../cluster/setting.js";
+import { exactSize, followPresent } from "../cluster/setting.js";
 
 /**
  * @typedef {object} Row
@@ -33,7 +33,6 @@ import { followPresent } from "../cluster/setting.js";
 
 const EVERY_MS = 3000;
 const MOST = 100;
-const KIB = 1024;
 /** The title of each view, the kind of its limits, and what an empty name stands for. */
 const VIEWS = {
   addresses: { title: "Address", kind: "address", nameless: "inside the member" },
@@ -93,24 +92,24 @@ async function setLimit(rule) {
   const kind = element("select", { name: "kind" }, element("option", {}, "address"), element("option", {}, "user"));
   const name = element("input", { name: "name", value: rule.name, autocomplete: "off", spellcheck: "false" });
   const requests = element("input", { name: "requests", inputmode: "numeric", autocomplete: "off", placeholder: "no limit" });
-  // Any step, because kvsh can set a limit that is no whole number of KiB.
-  const size = element("input", { name: "size", type: "number", min: "0", step: "any", inputmode: "decimal", placeholder: "no limit" });
+  const size = element("input", { name: "size", autocomplete: "off", placeholder: "no limit" });
   kind.value = rule.kind;
   // Another name would leave the first limit in place.
   kind.disabled = name.readOnly = rule.name !== "";
   (rule.name ? requests : name).autofocus = true;
   const present = followPresent([kind, name], [requests, size], () => {
     const limit = limits.find(one => one.kind === kind.value && one.name === name.value);
-    return limit && [String(limit.requests ?? ""), limit.bytes === undefined ? "" : String(limit.bytes / KIB)];
+    return limit && [String(limit.requests ?? ""), exactSize(limit.bytes)];
   });
   if (rule.requests !== undefined) requests.value = String(rule.requests);
-  if (rule.bytes !== undefined) size.value = String(rule.bytes / KIB);
+  if (rule.bytes !== undefined) size.value = exactSize(rule.bytes);
   const action = () => apply(change("clients/limit", { kind: kind.value, name: name.value,
-    ...requests.value && { requests: requests.value }, ...size.value && { bytes: Math.ceil(size.valueAsNumber * KIB) } }));
+    ...requests.value && { requests: requests.value }, ...size.value && { bytes: size.value } }));
   await askUser("Limit a client", [
     element("p", { class: "quiet" }, "Each member refuses what exceeds the limit there. 0 requests block the client. Its leases are still renewed."),
     element("div", { class: "row" }, element("label", {}, "Kind", kind), element("label", {}, "Name or address", name)),
-    element("div", { class: "row" }, element("label", {}, "Requests per second", requests), element("label", {}, "KiB per second", size)), present],
+    element("div", { class: "row" }, element("label", {}, "Requests per second", requests),
+      element("label", {}, "Bytes per second, such as 1MiB", size)), present],
   { accept: "Set the limit", ready: () => name.value !== "" && requests.value + size.value !== "", action });
 }
 

@@ -3,6 +3,19 @@
 
 import { element } from "../frame/dom.js";
 
+const UNITS = ["", "KiB", "MiB", "GiB", "TiB"];
+
+/** A size without rounding, so that a field that the user leaves alone keeps its limit. @param {number | undefined} size */
+export function exactSize(size) {
+  if (size === undefined) return "";
+  let unit = 0;
+  while (size > 0 && size % 1024 === 0 && unit < UNITS.length - 1) {
+    size /= 1024;
+    unit += 1;
+  }
+  return size + UNITS[unit];
+}
+
 /**
  * Keeps fields at the present values of the subject that the user names, until the user changes them.
  * @param {HTMLElement[]} subject the fields that say whose setting it is

@@ -56,8 +56,9 @@ export function announce(key) {
  * @param {Blob} key
  * @param {object} parameters
  * @param {any} seen the value that the user has seen; empty if there was none
+ * @param {string} [earlierLease] the lease with which a restored key returns if it was deleted
  */
-export async function save(path, key, parameters, seen) {
+export async function save(path, key, parameters, seen, earlierLease) {
   let result;
   try {
     result = await write(path, key, { ...parameters, modified: seen.modified ?? 0 });
@@ -69,8 +70,8 @@ export async function save(path, key, parameters, seen) {
     return;
   }
   if (!result.done) {
-    showConflict(key, result, { insist: () => save(path, key, parameters, result.current ?? {}), giveUp: () => announce(key), seen,
-      keepsLease: path === "keys/restore" });
+    showConflict(key, result, { insist: () => save(path, key, parameters, result.current ?? {}, earlierLease), giveUp: () => announce(key), seen,
+      keepsLease: path === "keys/restore", earlierLease });
     return;
   }
   report("Done at revision " + result.revision + ".");
@@ -82,9 +83,10 @@ export async function save(path, key, parameters, seen) {
 /**
  * Says what a comparison of the values does not show.
  * @param {any} seen @param {any} current @param {boolean} keepsLease whether the user's change leaves the lease alone
+ * @param {string} earlierLease the lease with which a deleted key would return
  */
-function leaseRemark(seen, current, keepsLease) {
-  if (!current) return keepsLease && seen.lease ? " It had a lease, and would return with one." : "";
+function leaseRemark(seen, current, keepsLease, earlierLease) {
+  if (!current) return keepsLease && (seen.lease || earlierLease) ? " If it returns, it " + expiresWith(earlierLease) + "." : "";
   if (current.lease === (seen.lease ?? "")) return "";
   return " The key now " + expiresWith(current.lease) + (keepsLease ? ", and your change would keep that." : ".");
 }
@@ -93,10 +95,11 @@ function leaseRemark(seen, current, keepsLease) {
  * Shows the other change and the user's, and asks what to do.
  * @param {Blob} key
  * @param {any} result of the change that was not made
- * @param {{insist: () => unknown, giveUp: () => unknown, merge?: () => unknown, seen: any, keepsLease: boolean, isNew?: boolean}} options
+ * @param {{insist: () => unknown, giveUp: () => unknown, merge?: () => unknown, seen: any, keepsLease: boolean, earlierLease?: string,
+ *   isNew?: boolean}} options
  *   `merge` is missing if the changes cannot be merged; `isNew` says that the user wanted to create the key
  */
-export function showConflict(key, result, { insist, giveUp, merge, seen, keepsLease, isNew = false }) {
+export function showConflict(key, result, { insist, giveUp, merge, seen, keepsLease, earlierLease = seen.lease, isNew = false }) {
   const words = isNew ? NAME_TAKEN : CHANGED;
   const { current } = result;
   const what = !current ? whoHasChanged(key) + " has deleted this key in the meantime"
@@ -104,7 +107,8 @@ export function showConflict(key, result, { insist, giveUp, merge, seen, keepsLe
       + " at revision " + current.modified;
   const place = at("conflict");
   place.replaceChildren(
-    element("p", { class: "notice", "data-level": "concern", role: "alert" }, what + "." + leaseRemark(seen, current, keepsLease) + " Nothing was changed."),
+    element("p", { class: "notice", "data-level": "concern", role: "alert" }, what + "." + leaseRemark(seen, current, keepsLease, earlierLease)
+      + " Nothing was changed."),
     element("p", { class: "buttons" }, ...(merge ? [button("Merge both in the editor", merge, { class: "main" })] : []),
       button(words.insist, insist, { class: "danger" }), button(words.giveUp, giveUp)),
     ...(result.theirs.length + result.yours.length === 0 ? [] : [

@@ -29,7 +29,7 @@ import { withWholeText } from "./transfer.js";
 const MAX_EDITED_BYTES = 2 << 20;
 
 const field = new CodeField(at("edited"), "editor-keys objection");
-const expiryFields = createExpiryFields(["keep", "never", "ttl", "lease"]);
+const expiryFields = createExpiryFields();
 at("editor").prepend(expiryFields.row);
 
 export const focusText = () => field.focus();

@@ -11,9 +11,8 @@ const CHOICES = { keep: "as before (a new key: never)", never: "never", ttl: "af
 /** The label and the example of each choice that has a field. @type {Record<string, [string, string] | undefined>} */
 const FIELDS = { ttl: ["Duration", "90 s, 15 min, 2 h or 7 days"], lease: ["Lease ID", "694d81a1b2c3d4e5"] };
 
-/** Creates the fields. @param {Expiry["kind"][]} kinds the choices */
-export function createExpiryFields(kinds) {
-  const select = element("select", { name: "expiry" }, ...kinds.map(value => element("option", { value }, CHOICES[value])));
+export function createExpiryFields() {
+  const select = element("select", { name: "expiry" }, ...Object.entries(CHOICES).map(([value, text]) => element("option", { value }, text)));
   const field = element("input", { name: "expiry-text", required: "", autocomplete: "off", autocapitalize: "off", spellcheck: "false" });
   const title = element("span");
   const label = element("label", {}, title, field);

@@ -10,7 +10,7 @@ import { shown } from "../frame/key.js";
 /** @typedef {{outcome: string, keys: number, first: Blob[]}} Group */
 /**
  * @typedef {{replaced: number, kept: number, groups: Group[], revision: number, wrote: boolean, tooLargeToUndo: boolean, undoShare: number,
- *   warnings?: string[]}} Result
+ *   leaseChanges: number, warnings?: string[]}} Result
  */
 
 /** @type {Record<string, string>} */
@@ -27,6 +27,7 @@ export function joined(first, second) {
     outcome, keys: both.reduce((sum, group) => sum + group.keys, 0), first: both.flatMap(group => group.first).slice(0, MAX_NAMED_KEYS) }));
   const undoShare = first.undoShare + second.undoShare;
   return { groups, undoShare, replaced: first.replaced + second.replaced, kept: first.kept + second.kept, revision: first.revision || second.revision,
+    leaseChanges: first.leaseChanges + second.leaseChanges,
     wrote: first.wrote || second.wrote, tooLargeToUndo: undoShare > 1, warnings: [...new Set([...first.warnings ?? [], ...second.warnings ?? []])] };
 }
 
@@ -44,11 +45,13 @@ export function listOf({ outcome, keys, first }, titles, isOpen) {
  * @param {string} verb @param {string} subject @param {Result} plan
  * @returns {Promise<{replaceUpTo: number} | undefined>} parameters for the change; undefined if the user cancels
  */
-export async function approve(verb, subject, { groups, replaced, revision, tooLargeToUndo, warnings = [] }) {
+export async function approve(verb, subject, { groups, replaced, leaseChanges, revision, tooLargeToUndo, warnings = [] }) {
   const overwrite = element("input", { type: "checkbox", name: "overwrite" });
   const lists = groups.map(group => listOf(group, PLANNED, group.outcome === (replaced > 0 ? "replaced" : "created")));
   const choice = replaced === 0 ? [element("p", { class: "quiet" }, "No value will be overwritten.")] : [
     element("label", {}, overwrite, "Overwrite " + count(replaced, "key")),
+    ...leaseChanges === 0 ? [] : [element("p", { class: "slow" },
+      "That changes the expiry of " + count(leaseChanges, "key") + ": each gets the lease of its new value, or none.")],
     element("p", { class: "quiet" }, "A key that changes after this preview is never overwritten.")];
   return await askUser(verb + " " + subject + "?",
     [...warnings.map(text => element("p", {}, text)), ...lists, ...choice, ...tooLargeToUndo ? [noUndo()] : []], { accept: verb })

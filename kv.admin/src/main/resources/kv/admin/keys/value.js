@@ -243,7 +243,7 @@ const ACTIONS = {
   edit: startEditing,
   rename: ({ key }) => renameKeys(key, true),
   duplicate: ({ key }) => copyKeys(key, true),
-  restore: ({ key, value, seen }) => save("keys/restore", key, { revision: value.modified }, seen),
+  restore: ({ key, value, seen }) => save("keys/restore", key, { revision: value.modified }, seen, value.lease),
   back: showLatest,
   copy: ({ key, value }) => copy(key, value),
   download: ({ key, value }) => saveAsFile(key, value),

@@ -5,6 +5,7 @@ import { ask, change, changeIfConfirmed } from "../frame/api.js";
 import { markBlanks } from "../frame/blanks.js";
 import { at, button, element, fill, input, onSubmit, report, say } from "../frame/dom.js";
 import { count, duration, number } from "../frame/format.js";
+import { Fault } from "../frame/http.js";
 import { fragment, fromFragment, keyLink, shown } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
 import { keepFresh, searchPace } from "../cluster/page.js";
@@ -15,6 +16,8 @@ import { keepFresh, searchPace } from "../cluster/page.js";
 /** @type {Lease[]} */
 let leases = [];
 let readAt = 0;
+/** The lease whose keys are shown; empty for none. */
+let chosen = "";
 
 const EVERY_MS = 10_000;
 const TYPING_MS = 200;
@@ -63,19 +66,30 @@ function draw() {
 
 /** @param {string} id */
 async function showKeys(id) {
-  const { total, keys } = await ask("leases/keys", { id });
+  chosen = id;
+  await readKeys();
+  at("chosen").scrollIntoView({ block: "nearest" });
+}
+
+async function readKeys() {
+  const id = chosen;
+  const { total, keys, refusal } = await ask("leases/keys", { id }).catch(error => {
+    if (error instanceof Fault && [403, 404].includes(error.status)) return { total: 0, keys: [], refusal: error.message };
+    throw error;
+  });
+  if (id !== chosen) return;
   at("chosen").hidden = false;
   say("lease", id);
   const lines = keys.map(keyLink).map((/** @type {Node} */ link) => element("li", {}, link));
-  if (total === 0) lines.push(element("li", { class: "empty" }, "no keys"));
+  if (total === 0) lines.push(element("li", { class: "empty" }, refusal ?? "no keys"));
   if (total > keys.length) lines.push(element("li", { class: "empty" }, "… and " + number(total - keys.length) + " more"));
   fill("keys", ...lines);
-  at("chosen").scrollIntoView({ block: "nearest" });
 }
 
 /** @param {string} id */
 async function revoke(id) {
   if (!await changeIfConfirmed("leases/revoke", { id })) return;
+  chosen = "";
   at("chosen").hidden = true;
   report("Lease " + id + " has ended.");
   await refresh();
@@ -92,6 +106,7 @@ const refresh = keepFresh(async () => {
   say("more", (page.complete ? "" : "These are " + leases.length + " of " + count(page.total, "lease") + ". Search for others by ID or key. ")
     + (page.narrowed ? "Only the leases of keys that you may read are listed." : ""));
   draw();
+  if (chosen) await readKeys();
 }, pauseMs);
 
 /** @type {number | undefined} */
@@ -104,7 +119,7 @@ input("text").addEventListener("input", () => {
 setInterval(() => document.hidden || draw(), 1000);
 
 onSubmit("grant", async () => {
-  const lease = await change("leases/grant", { seconds: input("seconds").valueAsNumber });
+  const lease = await change("leases/grant", { seconds: input("seconds").value });
   report("Lease " + lease.id + " exists for " + duration(lease.seconds) + ".");
   await refresh();
 });

@@ -15,23 +15,27 @@ import { keepFresh, searchPace } from "../cluster/page.js";
 
 const EVERY_MS = 5000;
 
+/** @param {Place[]} places */
+const waitersIn = places => places.filter(place => place.role === "waiter").length;
+
 /** @param {Row} row */
 function name({ lock, position }) {
   const text = markBlanks(shown(lock.name));
   if (position > 0) return element("span", { class: "code empty" }, text);
   const unlisted = lock.length - lock.queue.length;
-  return [element("span", { class: "code" }, text), element("small", {}, (lock.length === 1 ? "nobody waits" : number(lock.length - 1) + " waiting")
+  const waiting = waitersIn(lock.queue) + unlisted;
+  return [element("span", { class: "code" }, text), element("small", {}, (waiting === 0 ? "nobody waits" : number(waiting) + " waiting")
     + (unlisted > 0 ? ", the last " + number(unlisted) + " not listed" : ""))];
 }
 
 /** @param {Row} row */
-function state({ role, position, key }) {
+function state({ role, lock, position, key }) {
   if (role === "foreign") {
     return [element("span", { class: "role", "data-role": "warning" }, "other key"),
       element("small", {}, keyLink(key), " blocks all later ones")];
   }
   return role === "holder" ? element("span", { class: "role", "data-role": "leader" }, "holder")
-    : element("span", { class: "role" }, "waiter " + position);
+    : element("span", { class: "role" }, "waiter " + waitersIn(lock.queue.slice(0, position + 1)));
 }
 
 /** @type {import("../frame/table.js").Column<Row>[]} */

@@ -9,31 +9,19 @@ import { fragment, fromFragment, parameter, shown } from "../frame/key.js";
 import { drawTable } from "../frame/table.js";
 import { linksOf } from "../cluster/links.js";
 import { keepFresh, reporter } from "../cluster/page.js";
-import { followPresent } from "../cluster/setting.js";
+import { exactSize, followPresent } from "../cluster/setting.js";
 
 /** @typedef {import("../cluster/links.js").Links} Links */
 /** @typedef {{prefix: import("../frame/key.js").Blob, maxBytes?: number, maxKeys?: number, warnOnly?: boolean}} Definition */
 /** @typedef {Definition & {usedBytes?: number, usedKeys?: number, percent?: number, refused: number, state: string, problem: string}} Quota */
 
 const WARNING_PERCENT = 80;
-const UNITS = ["", "KiB", "MiB", "GiB", "TiB"];
 
 let permitted = true;
 const apply = reporter(() => {
   say("quota-review", "");
   return refresh();
 });
-
-/** A size without rounding, so that a field that the user leaves alone keeps its limit. @param {number | undefined} size */
-function exactSize(size) {
-  if (size === undefined) return "";
-  let unit = 0;
-  while (size > 0 && size % 1024 === 0 && unit < UNITS.length - 1) {
-    size /= 1024;
-    unit += 1;
-  }
-  return size + UNITS[unit];
-}
 
 /** @param {string} id @param {string[]} warnings @param {Links} links */
 const warn = (id, warnings, links) => fill(id, ...warnings.length === 0 ? [] : [warnings.join(" "), linksOf(links)]);

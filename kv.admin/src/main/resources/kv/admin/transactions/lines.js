@@ -58,7 +58,7 @@ export function addOperation(place) {
   const prefix = element("input", { name: "prefix", type: "checkbox" });
   const prefixLabel = element("label", { class: "check", hidden: "" }, prefix, " all keys that begin with it");
   const value = createValueField(key);
-  const expiry = createExpiryFields(["keep", "never", "lease"]);
+  const expiry = createExpiryFields();
   // A disabled fieldset keeps its required field from blocking the form.
   const putFields = element("fieldset", {}, value.place, expiry.row);
   kind.addEventListener("input", () => {

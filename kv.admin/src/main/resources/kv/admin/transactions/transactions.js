@@ -4,7 +4,7 @@ import { changeIfConfirmed, query } from "../frame/api.js";
 import { markBlanks } from "../frame/blanks.js";
 import { difference } from "../frame/difference.js";
 import { at, element, report, run } from "../frame/dom.js";
-import { bytes, count, number } from "../frame/format.js";
+import { bytes, count, duration, number } from "../frame/format.js";
 import { keyLink, shown } from "../frame/key.js";
 import { resultIn } from "../frame/result.js";
 import { drawTable } from "../frame/table.js";
@@ -15,7 +15,7 @@ import { addCondition, addOperation, linesOf } from "./lines.js";
 /** @typedef {{key: Blob, value: Blob}} Pair */
 /**
  * @typedef {{what: string, key: Blob, keys: number, sample: Pair[], value?: Blob,
- *   lease?: {before: string, after: string}, parts: import("../frame/difference.js").Part[]}} Effect
+ *   lease?: {before: string, after: string, seconds: number}, parts: import("../frame/difference.js").Part[]}} Effect
  */
 
 const result = resultIn(at("result"), at("transaction"));
@@ -44,10 +44,11 @@ function drawPreview(preview) {
 }
 
 /** @param {Effect} effect */
-function effectOfPut({ keys, sample, value = {}, lease = { before: "", after: "" } }) {
-  const changes = keys > 0 && lease.before !== lease.after;
+function effectOfPut({ keys, sample, value = {}, lease = { before: "", after: "", seconds: 0 } }) {
+  const changes = keys > 0 && (lease.seconds > 0 || lease.before !== lease.after);
+  const end = lease.seconds > 0 ? "expires after " + duration(lease.seconds) : expiresWith(lease.after);
   return [...(keys > 0 ? [element("del", {}, shown(sample[0].value)), " "] : ["a new key: "]), element("ins", {}, shown(value)),
-    element("small", changes ? { class: "slow" } : {}, bytes(value.bytes) + ". It " + expiresWith(lease.after)
+    element("small", changes ? { class: "slow" } : {}, bytes(value.bytes) + ". It " + end
       + (changes ? ". So far it " + expiresWith(lease.before) + "." : keys > 0 ? ", as before." : "."))];
 }
 

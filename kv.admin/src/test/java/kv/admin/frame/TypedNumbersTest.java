@@ -39,6 +39,13 @@ class TypedNumbersTest {
         assertThrows(Refusal.class, () -> TypedNumbers.leaseId("1h"));
     }
 
+    @Test
+    void readsALeaseAsJsonAndEtcdctlPrintIt() {
+        assertEquals(7587862072907194597L, TypedNumbers.leaseId("7587862072907194597"));
+        assertEquals(-42, TypedNumbers.leaseId("-00000000000002a"));
+        assertThrows(Refusal.class, () -> TypedNumbers.leaseId("9".repeat(19)));
+    }
+
     @ParameterizedTest
     @CsvSource({"3 MB, 3000000", "3.0 MB, 3000000", "3.0 MiB, 3145728", "' 27 B ', 27"})
     void readsSizes(String text, long bytes) {

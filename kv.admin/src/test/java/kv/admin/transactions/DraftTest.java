@@ -30,12 +30,23 @@ class DraftTest {
 
     @Test
     void limitsWhatAGetReads() {
-        assertEquals(100, draft(VALID).then().getFirst().getRequestRange().getLimit());
+        assertEquals(100, draft(VALID).then().getFirst().request().getRequestRange().getLimit());
     }
 
     @Test
     void refusesAKeyInTwoSpellings() {
         assertThrows(Refusal.class, () -> draft(VALID.replace("\"is\"", "\"key\":\"a\",\"is\"")));
+    }
+
+    @Test
+    void refusesAPutWithTwoKindsOfExpiry() {
+        assertThrows(Refusal.class,
+                () -> draft(VALID.replace("\"lease\":", "\"ttl\":\"1h\",\"lease\":")));
+    }
+
+    @Test
+    void refusesToJoinTheQueueOfALock() {
+        assertThrows(Refusal.class, () -> draft(VALID.replace("\"a\",\"value", "\"a/2\",\"value")));
     }
 
     @Test
@@ -48,7 +59,7 @@ class DraftTest {
             String damaged = new StringBuilder(VALID).replace(at, at + random.nextInt(8),
                     pieces.get(random.nextInt(pieces.size()))).toString();
             try {
-                draft(damaged).request();
+                draft(damaged).request(Draft.Operation::request);
             } catch (Refusal refusal) {
                 assertEquals(400, refusal.status(), damaged);
             }

@@ -11,6 +11,10 @@ public interface Outcomes {
     /// Called after the transaction that contains the key.
     void add(Outcome outcome, ByteString key);
 
+    /// Called after [#add] for a replaced key that gets another lease, or loses its lease.
+    default void onLeaseChange() {
+    }
+
     /// Called after each transaction that has written, or may have.
     ///
     /// @param revision empty if the transaction's outcome is unknown

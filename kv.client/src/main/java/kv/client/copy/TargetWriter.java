@@ -2,6 +2,7 @@ package kv.client.copy;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,10 +110,13 @@ final class TargetWriter {
     private boolean tryOnce(List<Target> targets) {
         List<Outcome> found = new ArrayList<>();
         List<KeyWrite> writes = new ArrayList<>();
+        BitSet leaseChanges = new BitSet();
         TxnRequest.Builder request = TxnRequest.newBuilder();
         BoundedReads.each(keys, targets.stream().map(Target::key).toList(), now -> {
             Target target = targets.get(found.size());
             Outcome outcome = outcome(target, now);
+            leaseChanges.set(found.size(),
+                    outcome == Outcome.REPLACED && now.getLease() != target.lease());
             found.add(outcome);
             if (outcome.isDone() && (outcome != Outcome.SAME || move)) {
                 change(target, now, outcome, request);
@@ -133,6 +137,9 @@ final class TargetWriter {
         for (int i = 0; i < targets.size(); i++) {
             ByteString key = targets.get(i).reportedKey();
             outcomes.add(takenBack.contains(key) ? Outcome.DELETED : found.get(i), key);
+            if (leaseChanges.get(i)) {
+                outcomes.onLeaseChange();
+            }
         }
         return true;
     }

@@ -58,7 +58,8 @@ public final class LeaseSearch {
         this.isTimeUp = isTimeUp;
     }
 
-    /// Runs the search. IDs count with the leading zeros that kvsh prints.
+    /// Runs the search. IDs count with the leading zeros that kvsh prints. A longer text
+    /// finds the decimal ID of JSON output.
     ///
     /// @param digits what the ID must contain
     /// @param text what the ID or one of the keys must contain
@@ -83,7 +84,10 @@ public final class LeaseSearch {
     }
 
     private static boolean contains(long id, String digits) {
-        return HexFormat.of().toHexDigits(id).contains(digits.strip().toLowerCase(Locale.ROOT));
+        String typed = digits.strip().toLowerCase(Locale.ROOT);
+        String hex = HexFormat.of().toHexDigits(id);
+        return typed.length() > hex.length()
+                ? typed.equals(Long.toString(id)) : hex.contains(typed);
     }
 
     private static boolean matches(LeaseView lease, String text) {

@@ -142,6 +142,9 @@ class ClusterPagesIT {
         assertThat(at("#limits tbody tr")).hasCount(1);
         String limits = api.get("clients/limits").body();
         assertTrue(limits.contains("\"bytes\":1500"), limits);
+        tab.click("Change the limit of 192.0.2.1");
+        tab.enter("dialog [name=size]", "2.5 KiB");
+        tab.shows("#limits", "2.5 KiB");
         leaveAfter("Failed to load resource");
     }
 
@@ -182,6 +185,23 @@ class ClusterPagesIT {
         tab.fill("#text", "2027");
         assertThat(at("#leases th code")).hasCount(2);
         tab.shows("#leases [data-key=feed]", "/reports/2027 and 1 more");
+        grant(7587862072907194597L, 900);
+        tab.fill("#text", "7587862072907194597");
+        assertThat(at("#leases th code"))
+                .hasText(new String[] {Long.toHexString(7587862072907194597L)});
+    }
+
+    @Test
+    void theKeysOfALeaseFollowItToItsEnd() {
+        grant(0xe4d, 600);
+        put("/ending/a", "", 0xe4d);
+        open("leases#/ending/");
+        tab.click("Keys of lease e4d");
+        tab.shows("#keys", "/ending/a");
+        gateway("lease/revoke", "{'ID':" + 0xe4d + "}");
+        tab.fill("#text", "/ending");
+        tab.shows("#keys", "There is no lease e4d any more.");
+        leaveAfter("404");
     }
 
     @Test
@@ -211,6 +231,9 @@ class ClusterPagesIT {
         tab.click("Revoke lease b2");
         tab.enter("dialog input", "1");
         assertThat(at("#locks [data-label=Lease]")).hasText(new String[] {"c3", "a1"});
+        put("/jobs/<b>/settings", "", 0);
+        tab.shows("#locks", "other key");
+        tab.shows("#locks", "/jobs/<b>1 waiting");
     }
 
     @Test

@@ -416,7 +416,7 @@ class ConsoleIT {
     @Test
     void grantsAndRevokesALease() {
         open("leases");
-        tab.enter("#seconds", "7200");
+        tab.enter("#seconds", "2 h");
         tab.shows("#leases", "1:59:");
         String id = at("#leases code").textContent();
         api.change("keys/save", "{'key':'leased','value':'','modified':0,'lease':'" + id + "'}");
@@ -695,6 +695,13 @@ class ConsoleIT {
             assertEquals(1, tab.page().evaluate("""
                     fetch("api/v1/keys/history?key=greeting").then(response => response.json())
                       .then(history => history.changes.length)"""));
+            tab.open(url.resolve("/transactions"));
+            tab.fill("#if [name=key]", "greeting");
+            tab.fillEditor("#if", "hello");
+            tab.fill("#then [name=key]", "farewell");
+            tab.click("Run");
+            tab.click("Confirm");
+            tab.shows("#result", "DoneThe conditions hold");
             tab.open(url.resolve("/maintenance"));
             tab.shows(".only-separate", "Only a console that runs in a kvd member");
             assertDownloadsAWholeSnapshot();

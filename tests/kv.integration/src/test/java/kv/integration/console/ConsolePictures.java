@@ -79,6 +79,7 @@ class ConsolePictures {
         tab.shows("#freshness", "Live");
         save("keys");
         capturePage("leases", "leases", "#leases", "/shop/instances/");
+        capturePage("locks", "locks", "#locks", "waiter 2");
         open("watch");
         tab.page().locator("#changes tbody tr").nth(14).waitFor();
         save("watch");

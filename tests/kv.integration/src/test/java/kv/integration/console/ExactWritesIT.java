@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import kv.api.pb.etcdserverpb.RangeRequest;
 import kv.api.pb.mvccpb.KeyValue;
+import kv.harness.Await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -91,6 +92,73 @@ class ExactWritesIT extends SharedConsole {
         tab.click("Confirm");
         tab.shows("#result h2", "Done");
         assertStored("service", "new", 0);
+    }
+
+    @Test
+    void aPutInATransactionTakesADuration() throws IOException {
+        openPut("timed", "soon");
+        at("#then [name=expiry]").selectOption("lease");
+        tab.enter("#then [name=expiry-text]", "3600");
+        tab.shows("#fault", "There is no such lease");
+        at("#then [name=expiry]").selectOption("ttl");
+        tab.enter("#then [name=expiry-text]", "3 days");
+        tab.shows("#result small", "It expires after 3 days.");
+        at("#add-else").click();
+        tab.fill("#else [name=key]", "unwritten");
+        at("#else [name=expiry]").selectOption("ttl");
+        tab.fill("#else [name=expiry-text]", "987654");
+        runTransaction();
+        tab.shows("#result h2", "Done");
+        open("keys#timed");
+        tab.shows("#expires", "It expires in 3 days");
+        Await.until("the lease of the other branch has ended",
+                () -> !api.get("leases").body().contains("\"granted\":987654"));
+    }
+
+    @Test
+    void aTransactionThatKeepsLeasesTakesAValueOfAMegabyte() {
+        long lease = grantLease();
+        put("megabyte", "old", lease);
+        String value = "x".repeat(1 << 20);
+        api.changeConfirmed("transactions/run", """
+                {'then':[{'do':'put','key':'megabyte','value':'%s','keepLease':true},
+                 {'do':'put','key':'beside','value':'new','keepLease':true}]}""".formatted(value));
+        assertEquals(List.of(value.length(), lease),
+                List.of(stored("megabyte").getValue().size(), stored("megabyte").getLease()));
+        assertStored("beside", "new", 0);
+    }
+
+    @Test
+    void aRestoreOfAKeyThatWasJustDeletedNamesTheLeaseWithWhichItReturns() {
+        long lease = grantLease();
+        long first = put("returning", "leased", lease);
+        long last = put("returning", "permanent", 0);
+        open("keys#returning");
+        at("#changes [data-key='" + first + "']").getByText("Show").click();
+        tab.shows("#expires", "the key never expires");
+        api.change("keys/delete", "{'key':'returning','modified':" + last + "}");
+        tab.click("Restore this value");
+        tab.shows("#conflict", "If it returns, it expires with lease " + Long.toHexString(lease));
+        tab.click("Make my change anyway");
+        tab.shows("#done", "Done");
+        assertStored("returning", "leased", lease);
+    }
+
+    @Test
+    void aRenameSaysThatAnOverwrittenKeyGetsAnotherExpiry() {
+        long lease = grantLease();
+        put("/from/a", "leased", lease);
+        List.of("/from/b", "/onto/a").forEach(key -> put(key, "permanent", 0));
+        put("/onto/b", "another value", 0);
+        open("keys#/from/a");
+        tab.click("Actions for /from/");
+        at("dialog").getByText("Rename").click();
+        tab.enter("dialog [name=to]", "/onto/");
+        tab.shows("dialog", "That changes the expiry of 1 key");
+        at("[name=overwrite]").check();
+        at("dialog button.main").click();
+        tab.shows("#undo", "done");
+        assertStored("/onto/a", "leased", lease);
     }
 
     @Test

@@ -72,7 +72,16 @@ final class PictureWorkload implements AutoCloseable {
             String lease = call("shop", "lease/grant", "{'TTL':" + (600 + 300 * host) + "}")
                     .get("ID").getAsString();
             put("shop", "/shop/instances/" + service + "-" + i, "10.0.1." + host + ":8080", lease);
+            if (host <= 3) {
+                enqueue("/shop/locks/prices", "", lease);
+            } else if (service.equals("stock")) {
+                enqueue("/shop/leaders/stock", service + "-" + i, lease);
+            }
         }
+    }
+
+    private void enqueue(String lock, String value, String lease) {
+        put("shop", lock + "/" + Long.toHexString(Long.parseLong(lease)), value, lease);
     }
 
     private void run() {

@@ -37,8 +37,12 @@ class TrueResultsIT extends SharedConsole {
         tab.shows("#result .outdated", "the input has changed");
         tab.assertAdapts();
 
-        tab.fill("#then [name=expiry-text]", "1234");
-        runTransaction();
+        String lease = Long.toHexString(grantLease());
+        tab.fill("#then [name=expiry-text]", lease);
+        tab.click("Run");
+        tab.shows("dialog", "changes the lease of one key");
+        api.changeConfirmed("leases/revoke", "{'id':'" + lease + "'}");
+        tab.click("Confirm");
         tab.shows("#fault", "no such lease");
         assertThat(at("#result")).isHidden();
         assertThat(at("#done")).isEmpty();
