@@ -13,13 +13,17 @@ import kv.store.mvcc.ReadView;
 /// Reads one key for a health check. Like a client's read, it stays on the caller's thread if it
 /// needs no disk. But it queues while all read threads are busy, so that it notices if they hang.
 /// Any thread.
-record ReadProbe(Supplier<ReadView> view, ReadPool pool, ReadThreads threads) {
+///
+/// @param caller the thread that has asked. A check that had to wait for its read index continues
+///     on kvd-raft or kvd-apply, which must neither read nor write its response
+record ReadProbe(Supplier<ReadView> view, ReadPool pool, ReadThreads threads, Thread caller) {
 
     private static final RangeRequest ONE_KEY =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).setLimit(1).build();
 
     void run(CompletableFuture<Void> answered) {
-        if (threads.hasFreeThread(ReadLane.SHORT) && readsFromMemory()) {
+        if (caller.equals(Thread.currentThread()) && threads.hasFreeThread(ReadLane.SHORT)
+                && readsFromMemory()) {
             answered.complete(null);
             return;
         }

@@ -366,7 +366,8 @@ public final class ThreadedMember implements RunningMember {
             return CompletableFuture.failedFuture(failure.join());
         }
         CompletableFuture<Void> answered = new CompletableFuture<>();
-        var probe = new ReadProbe(state.store()::view, services.context().pool(), readThreads);
+        var probe = new ReadProbe(state.store()::view, services.context().pool(), readThreads,
+                Thread.currentThread());
         Runnable read = () -> probe.run(answered);
         if (serializable) {
             read.run();

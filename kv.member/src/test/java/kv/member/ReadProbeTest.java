@@ -31,7 +31,7 @@ class ReadProbeTest {
     private final ReadProbe probe = new ReadProbe(() -> {
         readers.add(Thread.currentThread());
         throw new IllegalStateException("the engine is closed");
-    }, pool, threads);
+    }, pool, threads, Thread.currentThread());
 
     @AfterEach
     void stop() {
@@ -50,6 +50,14 @@ class ReadProbeTest {
         assertRefused();
         assertEquals(Thread.currentThread(), readers.getFirst());
         assertNotEquals(Thread.currentThread(), readers.getLast());
+    }
+
+    @Test
+    void readsNothingOnTheLoopThatHasConfirmedItsIndex() throws InterruptedException {
+        Thread raft = Thread.ofPlatform().start(() -> probe.run(answered));
+        raft.join();
+        assertRefused();
+        assertFalse(readers.contains(raft));
     }
 
     @Test
