@@ -121,6 +121,7 @@ class MetricValuesTest {
             etcd_server_has_leader                               | 1
             etcd_server_health_failures                          | 1
             etcd_server_health_success                           | 1
+            etcd_server_healthcheck 'readyz'                     | 4
             etcd_server_id                                       | 1
             etcd_server_is_leader                                | 1
             etcd_server_quota_backend_bytes                      | 123456789

@@ -181,7 +181,7 @@ public final class CheckHandler implements HttpHandler {
     /// Returns the action that counts one result of a check.
     private Runnable register(String name, boolean success) {
         Map<String, String> labels = new LinkedHashMap<>();
-        labels.put("type", path);
+        labels.put("type", path.substring(1));
         labels.put("name", name);
         MetricRegistry.Gauge last = metrics.gauge(
                 "etcd_server_healthcheck", "The result of each kind of healthcheck.", labels);
