@@ -34,8 +34,12 @@ record GrpcLoads(Inputs inputs) {
 
     Stream<Load> all() {
         return Stream.of(Load.cachedAndStored(inputs, GrpcLoads::reads), otherReads(),
-                Stream.of(small("grpc/swap-4KB", swap(inputs.large())).stored()),
                 writes().map(load -> load.in(Load.Stage.WRITING))).flatMap(loads -> loads);
+    }
+
+    /// These must follow all reads of stored values, because what they replace is fresh afterwards.
+    Stream<Load> writesOfStored() {
+        return Stream.of(small("grpc/swap-4KB", swap(inputs.large())).stored());
     }
 
     private static Stream<Load> reads(KeySet small, KeySet large) {

@@ -28,8 +28,9 @@ record ServerTrials(Inputs inputs, LoadMeter meter) {
 
     /// The loads of a member, in the order of their stages.
     List<Load> memberLoads() {
-        return Stream.of(new GrpcLoads(inputs).all(), new ServiceLoads(inputs).all(),
-                new HttpLoads(inputs).all()).flatMap(loads -> loads)
+        var grpc = new GrpcLoads(inputs);
+        return Stream.of(grpc.all(), new ServiceLoads(inputs).all(), new HttpLoads(inputs).all(),
+                grpc.writesOfStored()).flatMap(loads -> loads)
                 .sorted(Comparator.comparing(Load::stage)).toList();
     }
 

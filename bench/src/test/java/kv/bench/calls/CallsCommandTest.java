@@ -25,6 +25,13 @@ class CallsCommandTest {
     }
 
     @Test
+    void noRowReadsStoredValuesAfterTheyWereReplaced() {
+        assertEquals("grpc/swap-4KB/stored", new ServerTrials(new Inputs(1), null).memberLoads()
+                .stream().filter(load -> load.stage() == Load.Stage.STORED).toList().getLast()
+                .name());
+    }
+
+    @Test
     void aPatternEndsAtASlash() {
         assertEquals(0, execute("--list", "--only=grpc/hashkv,grpc/get-4KB,g*y/new*"));
         assertEquals(List.of("gateway/new-connection", "grpc/get-4KB", "grpc/get-4KB/stored",
