@@ -47,6 +47,11 @@ public final class JsonOutput {
         return new JsonOutput(expectedBytes, USUAL, pieces);
     }
 
+    /// By how much the escapes of ASCII in [#htmlSafe] lengthen a string.
+    public static long htmlSafeAddedBytes(String string) {
+        return HTML.addedBytes(string.getBytes(StandardCharsets.UTF_8));
+    }
+
     private static String escape(int next) {
         return switch (next) {
             case '"' -> "\\\"";

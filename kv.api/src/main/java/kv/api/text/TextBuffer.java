@@ -32,6 +32,15 @@ public final class TextBuffer {
                 byByte[value] = text == null ? null : text.getBytes(StandardCharsets.UTF_8);
             }
         }
+
+        /// By how much the escapes lengthen a text.
+        public long addedBytes(byte[] text) {
+            long added = 0;
+            for (byte next : text) {
+                added += byByte[next & 0xff] == null ? 0 : byByte[next & 0xff].length - 1;
+            }
+            return added;
+        }
     }
 
     /// Appends a character of ASCII.

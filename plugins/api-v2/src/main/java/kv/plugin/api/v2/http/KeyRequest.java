@@ -1,5 +1,6 @@
 package kv.plugin.api.v2.http;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import kv.api.spi.http.HttpExchange;
@@ -13,6 +14,7 @@ import kv.plugin.api.v2.command.GetNode;
 import kv.plugin.api.v2.command.SetNode;
 import kv.plugin.api.v2.command.SwapValue;
 import kv.plugin.api.v2.command.UpdateNode;
+import kv.plugin.api.v2.json.GoJson;
 import kv.plugin.api.v2.store.Interest;
 import kv.plugin.api.v2.tree.Event.Action;
 import kv.plugin.api.v2.tree.Keys;
@@ -72,6 +74,7 @@ sealed interface KeyRequest {
         var condition = new Condition(form.text("prevValue"), previousIndex);
         long expiresNs = expiresNs(form, nowNs);
         Optional<Boolean> exists = form.optionalFlag("prevExist", "prevExist");
+        List.of(key, form.text("value"), condition.value()).forEach(GoJson::refuseIfTooLongAsJson);
         var content = new Content(Value.of(form.text("value")), dir, expiresNs, refresh(form));
         if (wait) {
             return new Wait(new Interest(key, recursive), since, stream);

@@ -38,6 +38,21 @@ class KeyStretchTest {
     }
 
     @Test
+    void aLongTextIsRefusedIfItsEscapesWouldMoreThanDoubleIt() {
+        put("/a", "value=" + "<".repeat(LIMIT / 5));
+        put("/a", "value=" + "\"".repeat(2 * LIMIT));
+        String text = "<".repeat(LIMIT / 5 + 1);
+        assertTooLarge("/a", "value=" + text);
+        assertTooLarge("/a", "prevValue=" + text);
+        assertTooLarge("/" + "%3C".repeat(text.length()), "");
+    }
+
+    private static void assertTooLarge(String path, String form) {
+        assertEquals("etcdserver: request is too large",
+                assertThrows(V2Failure.class, () -> put(path, form)).getMessage());
+    }
+
+    @Test
     void aNewKeyHasLimitedLevelsAndDirectories() {
         put("/a".repeat(128), "");
         assertEquals("the key has more than 128 levels",
