@@ -3,6 +3,7 @@ package kv.plugin.api.v2.store;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import kv.plugin.api.v2.json.EventJson;
 import kv.plugin.api.v2.tree.Event;
 import kv.plugin.api.v2.tree.V2Error;
 import kv.plugin.api.v2.tree.V2Failure;
@@ -15,20 +16,29 @@ final class History {
     static final int CAPACITY = 1_000;
 
     private final Deque<Event> events = new ArrayDeque<>();
+    private final long maxBytes;
+    private long sizeBytes;
     private long start;
+
+    /// @param maxBytes above this size, older events are removed before the capacity is reached
+    History(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
 
     /// Removes all events.
     ///
     /// @param firstIndex the index of the next event
     void restart(long firstIndex) {
         events.clear();
+        sizeBytes = 0;
         start = firstIndex;
     }
 
     void add(Event event) {
         events.add(event);
-        if (events.size() > CAPACITY) {
-            events.remove();
+        sizeBytes += EventJson.expectedBytes(event);
+        while (events.size() > CAPACITY || sizeBytes > maxBytes && events.size() > 1) {
+            sizeBytes -= EventJson.expectedBytes(events.remove());
             start = events.element().index();
         }
     }

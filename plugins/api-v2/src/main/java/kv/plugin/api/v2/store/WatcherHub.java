@@ -9,7 +9,7 @@ import kv.plugin.api.v2.tree.V2Failure;
 /// The clients that wait for events. Confined to `kvd-v2`.
 final class WatcherHub {
 
-    private final History history = new History();
+    private final History history = new History(Runtime.getRuntime().maxMemory() / 16);
     private final Set<Watcher> waiting = new LinkedHashSet<>();
 
     /// Removes the past events and ends all waits. These clients may have missed events, so they
