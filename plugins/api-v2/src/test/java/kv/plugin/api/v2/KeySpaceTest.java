@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -25,6 +26,7 @@ import kv.api.service.CallGate;
 import kv.api.spi.http.HttpExchange;
 import kv.plugin.api.v2.http.V2Handler;
 import kv.tck.http.TestExchange;
+import kv.testing.LogCapture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +87,22 @@ class KeySpaceTest {
         assertTrue(cluster.transactions() < 200, "commands share transactions");
         String first = body(both.get(0), TestExchange.get("/v2/keys/queue?quorum=true"));
         assertEquals(first, body(both.get(1), TestExchange.get("/v2/keys/queue?quorum=true")));
+    }
+
+    @Test
+    void anErrorOfATaskIsLogged() {
+        var hasFailed = new AtomicBoolean();
+        try (LogCapture log = LogCapture.start();
+                var member = new V2Handler(MemberServices.over(cluster), () -> {
+                    if (Thread.currentThread().getName().equals("kvd-v2")
+                            && hasFailed.compareAndSet(false, true)) {
+                        throw new LinkageError("a class is missing");
+                    }
+                    return clock.instant();
+                })) {
+            assertEquals(201, send(member, put("/v2/keys/a", "1")).awaitEnd().status());
+            assertTrue(log.stackTraces().toString().contains("a class is missing"));
+        }
     }
 
     @Test

@@ -86,7 +86,7 @@ public final class KeySpace implements AutoCloseable {
     private static void guarded(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.log(System.Logger.Level.ERROR, "a task of the v2 API failed", e);
         }
     }
