@@ -13,6 +13,7 @@ import kv.plugin.api.v2.command.SetNode;
 import kv.plugin.api.v2.tree.Draft;
 import kv.plugin.api.v2.tree.Tree;
 import kv.plugin.api.v2.tree.V2Failure;
+import kv.plugin.api.v2.tree.Value;
 
 /// Parses requests of the v2 API, and runs their commands on a tree with the key `/a/b`. It stands
 /// in for [V2Handler], whose own thread would make a run unrepeatable.
@@ -24,7 +25,7 @@ public final class V2Requests implements HttpHandler {
 
     public V2Requests() {
         var draft = new Draft(tree, NOW_NS);
-        new SetNode("/a/b", new Content("c", false, 0, false)).run(draft);
+        new SetNode("/a/b", new Content(Value.of("c"), false, 0, false)).run(draft);
         draft.changes().values().forEach(node -> tree.put(node.orElseThrow()));
     }
 
