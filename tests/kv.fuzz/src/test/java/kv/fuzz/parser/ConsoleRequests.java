@@ -28,7 +28,7 @@ final class ConsoleRequests {
               "if": [{"key": "/a", "target": "version", "is": ">", "value": "0"}],
               "then": [{"do": "put", "key": "/a", "value": "b", "lease": "7"}],
               "else": [{"do": "get", "key": "/a", "prefix": true}],
-              "call": "leases/revoke", "request": {"id": "7"}, "encoding": "text"
+              "call": "leases/revoke", "request": {"id": "7"}, "encoding": "text", "ttl": "1h30m"
             }""").getAsJsonObject();
     private static final List<String> PAGES = List.of(
             "GET /keys\nCookie: a=b\nAccept-Encoding: gzip\nIf-None-Match: \"1\"",
@@ -68,6 +68,9 @@ final class ConsoleRequests {
         var values = new JsonObject();
         child(schema, "properties").asMap()
                 .forEach((name, type) -> addExample(values, name, type.getAsJsonObject()));
+        if (values.has("ttl")) {
+            values.remove("lease"); // they exclude each other
+        }
         return values;
     }
 
