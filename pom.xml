@@ -10,7 +10,7 @@
 
   <groupId>kvd</groupId>
   <artifactId>kvd</artifactId>
-  <version>0.10.0</version>
+  <version>0.11.0</version>
   <packaging>pom</packaging>
   <name>kvd</name>
   <description>An etcd-compatible key-value server on the JVM</description>

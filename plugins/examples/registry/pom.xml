@@ -13,7 +13,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
-    <kvd.version>0.10.0</kvd.version>
+    <kvd.version>0.11.0</kvd.version>
     <plugin.folder>${project.build.directory}/plugins/${project.artifactId}</plugin.folder>
   </properties>
 

@@ -8,7 +8,7 @@ spec:
   securityContext: {seccompProfile: {type: RuntimeDefault}}
   containers:
     - name: etcd
-      image: registry.example.org/kvd/etcd:3.7.99-kvd.0.10.0
+      image: registry.example.org/kvd/etcd:3.7.99-kvd.0.11.0
       command:
         - etcd
         - --name=node1
