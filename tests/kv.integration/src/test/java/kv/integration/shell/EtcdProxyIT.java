@@ -87,7 +87,7 @@ class EtcdProxyIT {
 
     @Test
     void watchesAndLocksContinueAfterARestartOfTheProxy() throws IOException {
-        for (CommandUse use : uses(8, "watch|monitor|lock.*|elect.*")) {
+        for (CommandUse use : uses(8, "watch|monitor|lock(,.*)?|elect.*")) {
             try (CommandRun run = begin(use)) {
                 Await.until(use.name() + " begins", () -> use.startProbe().ask(run));
                 proxy.kill();
@@ -115,9 +115,9 @@ class EtcdProxyIT {
 
     @Test
     void shortCommandsSucceed() throws IOException {
-        for (CommandUse use : uses(33, "put|get|del|txn|lease (grant|revoke|list|timetolive|.*once)"
+        for (CommandUse use : uses(34, "put|get|del|txn|lease (grant|revoke|list|timetolive|.*once)"
                 + "|endpoint .*|alarm list|defrag|snapshot save|ls|tree|find|cp|mv|export|import"
-                + "|log.*|status|advice|du.*|bigkeys|top|stat|latency|quota list")) {
+                + "|log.*|status|advice|du.*|bigkeys|top|stat|latency|quota list|locks")) {
             try (CommandRun run = begin(use)) {
                 assertEquals(0, run.exitCode(), use.name() + ": " + run.output());
             }

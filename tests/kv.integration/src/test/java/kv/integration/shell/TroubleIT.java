@@ -32,7 +32,7 @@ class TroubleIT {
     private static final Map<CommandFault, String> SHORT_ROUND = Map.of(
             CommandFault.SIGTERM, "lock, .*|elect|export",
             CommandFault.SIGHUP, "lock, program",
-            CommandFault.RESTART, "lock.*|elect.*|watch|make-mirror|monitor",
+            CommandFault.RESTART, "lock(,.*)?|elect.*|watch|make-mirror|monitor",
             CommandFault.HANG, "defrag|endpoint hashkv|snapshot save|get, stream",
             CommandFault.ALARM_NO_RIGHTS, "endpoint .*|lock|snapshot save",
             CommandFault.TIMEOUT, "get.*|snapshot save|lease keep-alive, once|slow|audit|limit .*");
