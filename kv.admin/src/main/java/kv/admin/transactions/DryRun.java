@@ -16,10 +16,12 @@ import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
+import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.mvccpb.KeyValue;
 import kv.client.call.Caller;
 import kv.client.keys.KeySpace;
 import kv.client.keys.TxnPreview;
+import kv.client.keys.WriteCheck;
 import kv.client.leases.LeaseReader;
 
 /// What a transaction would do now, as the page shows it.
@@ -72,11 +74,15 @@ record DryRun(boolean holds, long revision, List<Effect> effects) {
         }
     }
 
-    /// Finds out what a transaction would do.
+    /// Finds out what a transaction would do, and fails where its run would be refused.
     static DryRun of(Draft draft, Caller cluster, Masks masks) {
         draft.conditions().forEach(condition -> checkNotRevealing(condition, masks));
-        TxnPreview preview = TxnPreview.of(draft.request(Operation::request),
-                new TxnPreview.Detail(SAMPLE, true, false), KeySpace.of(cluster)::txn);
+        TxnRequest request = draft.request(Operation::request);
+        KeySpace keys = KeySpace.of(cluster);
+        WriteCheck.run(request.getSuccessList(), keys::txn);
+        WriteCheck.run(request.getFailureList(), keys::txn);
+        TxnPreview preview =
+                TxnPreview.of(request, new TxnPreview.Detail(SAMPLE, true, false), keys::txn);
         List<Operation> branch = draft.branch(preview.comparisonsHold());
         checkLeasesExist(branch, new LeaseReader(cluster));
         return new DryRun(preview.comparisonsHold(), preview.revision(),

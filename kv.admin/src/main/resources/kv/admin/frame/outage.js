@@ -1,8 +1,8 @@
-// Says at the top of a page that a member or the quorum is lost.
+// Says at the top of a page that a member, the quorum or the connection is lost.
 
 import { at, element, fill } from "./dom.js";
 import { zonedMoment } from "./format.js";
-import { request, urlOf } from "./http.js";
+import { Fault, request, urlOf } from "./http.js";
 import { whoIsThere } from "./login.js";
 
 const EVERY_MS = 10_000;
@@ -26,8 +26,17 @@ async function look() {
   if (cluster && !cluster.leader) window.dispatchEvent(new CustomEvent("leaderless"));
 }
 
+/** @param {unknown} error */
+function onFailure(error) {
+  const lost = error instanceof Fault && error.status === 0;
+  // The notice must go when the server is back, also if nobody uses the page.
+  used ||= lost;
+  at("outage").dataset.level = "degraded";
+  fill("outage", ...lost && at("fault").hidden ? ["This server is not reachable, so the page may be out of date."] : []);
+}
+
 export function watchOutages() {
-  const turn = () => look().catch(() => fill("outage")).then(() => { setTimeout(turn, EVERY_MS); });
+  const turn = () => look().catch(onFailure).then(() => { setTimeout(turn, EVERY_MS); });
   for (const use of ["pointermove", "pointerdown", "keydown", "refreshed"]) window.addEventListener(use, () => { used = true; });
   turn();
 }

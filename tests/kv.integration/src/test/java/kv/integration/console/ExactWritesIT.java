@@ -59,6 +59,16 @@ class ExactWritesIT extends SharedConsole {
     }
 
     @Test
+    void aTryIsRefusedLikeTheRun() {
+        openPut("twice", "first");
+        at("#add-then").click();
+        at("#then [name=key]").last().fill("twice");
+        tab.click("Try without changing anything");
+        tab.shows("#fault", "duplicate key");
+        assertThat(at("#result")).isHidden();
+    }
+
+    @Test
     void aConditionLoadsAValueThatCannotBeTyped() {
         put("windows", "\uFEFFa\r\nb\nc", 0);
         openPut("created", "new");

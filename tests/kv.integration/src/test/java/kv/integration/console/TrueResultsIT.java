@@ -80,6 +80,16 @@ class TrueResultsIT extends SharedConsole {
     }
 
     @Test
+    void aPageThatLoadsItsDataOnceNoticesALostConnection() {
+        open("plugins");
+        tab.shows("#plugins", "rocksdb");
+        tab.page().route("**/api/**", Route::abort);
+        tab.shows("#outage", "the page may be out of date");
+        tab.page().unroute("**/api/**");
+        assertThat(at("#outage")).isEmpty();
+    }
+
+    @Test
     void aSlowReadIsAwaitedWhileTheServerResponds() {
         put("/slow/a", "", 0);
         List<Route> held = new ArrayList<>();
