@@ -86,9 +86,10 @@ class TimelineDrillIT {
 
         wrong.kill();
         removeMember("m1");
-        // The event of m1's orderly stop was lost with the removed member. The removal can reach a
-        // member before that member has recorded the kill.
-        events.allow("(m2|m3|m2 and m3) (lost contact with|reached) m1.*", "m1 .* was removed.*");
+        // The events of m1's orderly stop and of its election were lost with the removed member.
+        // The removal can reach a member before that member has recorded the kill.
+        events.allow("(m2|m3|m2 and m3) (lost contact with|reached|found the leader) m1.*",
+                "m1 .* was removed.*");
         assertEquals("", events.errors());
     }
 
