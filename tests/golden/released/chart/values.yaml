@@ -32,13 +32,20 @@ storage:
   className: ""
 
 # Names of secrets with tls.crt, tls.key and ca.crt. With a secret, the port demands a certificate
-# of that authority. Without one, it is open to all who can reach it.
+# of that authority. Without one, it is open to all who can reach it; but see networkPolicy.
 tls:
   clientSecret: ""
   peerSecret: ""
 
-# A secret, and its entry with the password of root. A new cluster then serves no client before
-# authentication is on. The users of existing or restored data stay as they are.
+# With tls.clientSecret or auth.rootPasswordSecret, a network policy admits only members to a peer
+# port without TLS.
+networkPolicy:
+  # Who may reach the other ports, in the format of a policy's "from". Empty: everybody. Policies
+  # add up, so set this if your own policies restrict these ports.
+  clients: []
+
+# A secret, and its entry with the password of root. A new cluster, or a restored one without users,
+# then serves no client before authentication is on. Existing users stay as they are.
 auth:
   rootPasswordSecret: ""
   rootPasswordKey: password
@@ -73,7 +80,7 @@ snapshot:
   file: ""
   # All voters mount this claim, read-only, until "file" is cleared.
   claimName: ""
-  # Flags of "kvd snapshot restore", such as "--bump-revision 1000000000 --mark-compacted".
+  # Flags of "kvd snapshot restore", such as "--bump-revision 0", which keeps the key history.
   flags: ""
 
 # An existing service account, such as one with a role for the bucket. Empty: the default one.
@@ -119,6 +126,3 @@ nodeSelector: {}
 tolerations: []
 # Empty: members prefer different nodes.
 affinity: {}
-
-# Do not set this. It tells these defaults from the older ones that --reuse-values keeps.
-valuesVersion: 2

@@ -260,7 +260,7 @@ require_peer_urls() {
         host=${url#*://}
         ETCD_JOIN+=${ETCD_JOIN:+,}$scheme://${host%:*}:2379
     done
-    IFS=, read -ra listeners <<<"${KVD_PEER_LISTENERS-${former[0]#*=}}"
+    IFS=, read -ra listeners <<<"$KVD_PEER_LISTENERS"
     for url in "${listeners[@]}"; do urls+=("${url%%://*}://${host%:*}:${url##*:}"); done
     [[ -n $(unserved "${urls[@]}") ]] || return 0
     if members=$(ask member list --consistency s); then
@@ -287,6 +287,10 @@ prepare() {
     IFS=, read -ra former <<<"${ETCD_INITIAL_CLUSTER-}"
     require_same_name
     [ "${#former[@]}" != 0 ] || return 0
+    [ -n "${KVD_PEER_LISTENERS-}" ] || {
+        echo "refused: upgrade this cluster to the chart of kvd 0.10.0 first" >&2
+        exit 1
+    }
     require_peer_urls
     survey "${#former[@]}"
     # An election makes all voters unready for a moment.
@@ -300,8 +304,8 @@ prepare() {
         ! holds "$3" || return 0 # the restored cluster has none of the former members
     fi
     ! holds "$4" || echo "allowUnreadyVoters is set: the voters need not be ready"
-    # An older chart has founded the cluster, or further pods would found a second one.
-    if holds "$5" && [[ -z ${KVD_PERMIT-} || ${#former[@]} != "$1" ]]; then
+    # Further pods would found a second cluster.
+    if holds "$5" && [ "${#former[@]}" != "$1" ]; then
         echo "refused: these values would let empty volumes start a second cluster." \
             "Set clusterState=existing, and clear backup.restore or snapshot.file" >&2
         exit 1

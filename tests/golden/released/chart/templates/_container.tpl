@@ -1,19 +1,10 @@
-{{/*
-Arguments: the values, the key of a security context, and its defaults as in values.yaml. After
---reuse-values from an older chart, the values lack those defaults, and valuesVersion.
-*/}}
-{{- define "kvd.securityContext" -}}
-{{- $values := first . }}
-{{- $context := ternary dict (fromYaml (last .)) (hasKey $values "valuesVersion") }}
-{{- range $key, $value := get $values (index . 1) | default dict }}
-  {{- $_ := set $context $key $value }}
-  {{- if kindIs "invalid" $value }}{{ $_ = unset $context $key }}{{ end }}
-{{- end -}}
-securityContext: {{- toYaml $context | nindent 2 }}
-{{- end }}
-
 {{/* What the pods of members and of hooks have in common. */}}
 {{- define "kvd.pod" -}}
+{{- /* allowUnreadyVoters is as old as the contexts, so it shows that a user has cleared them. */}}
+{{- if not (or (.Values.securityContext).capabilities (hasKey .Values "allowUnreadyVoters")) }}
+  {{- fail (print "the reused values are from kvd 0.4.0 or earlier, and lack the security"
+      " contexts: upgrade once with --reset-then-reuse-values") }}
+{{- end -}}
 {{- with .Values.serviceAccountName -}}
 serviceAccountName: {{ quote . }}
 {{ end -}}
@@ -25,15 +16,12 @@ enableServiceLinks: false
 imagePullSecrets: {{- toYaml .Values.imagePullSecrets | nindent 2 }}
 nodeSelector: {{- toYaml .Values.nodeSelector | nindent 2 }}
 tolerations: {{- toYaml .Values.tolerations | nindent 2 }}
-{{ include "kvd.securityContext" (list .Values "podSecurityContext" `{runAsNonRoot: true,
-    runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001, fsGroupChangePolicy: OnRootMismatch,
-    seccompProfile: {type: RuntimeDefault}}`) }}
+securityContext: {{- toYaml (.Values.podSecurityContext | default dict) | nindent 2 }}
 {{- end }}
 
 {{- define "kvd.image" -}}
 image: {{ required "set image to your build of jlink/Dockerfile" .Values.image | quote }}
-{{ include "kvd.securityContext" (list .Values "securityContext" `{readOnlyRootFilesystem: true,
-    allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}`) }}
+securityContext: {{- toYaml (.Values.securityContext | default dict) | nindent 2 }}
 {{- end }}
 
 {{/* The arguments name a function of the script. A hook may run before any ConfigMap exists. */}}

@@ -43,8 +43,7 @@ The result is JSON:
   {{- end }}
 {{- end }}
 {{- $begun := int (ternary $plan.KVD_BEGUN $live.KVD_PERMIT (empty $live)) }}
-{{- /* The chart of 0.4.0 has its permissions in the plan. */}}
-{{- $unfinished := or (gt $begun (int $withdrawn)) $plan.KVD_FOUNDERS $plan.KVD_RESTORE }}
+{{- $unfinished := gt $begun (int $withdrawn) }}
 {{- $ended := and (or $plan $marker) (not $unfinished) }}
 {{- if and $installs $ended (has $members $kept) (gt (int $plan.KVD_MEMBERS) $members) }}
   {{- fail (printf "the kept volumes are of %s members: install that many, and shrink afterwards"
@@ -78,7 +77,7 @@ The result is JSON:
       " or uninstall and delete the volumes" }}
   {{- if and (not $installs) (or $live (not $unfinished) $plan.KVD_RESTORED) }}
     {{- /* An upgrade only continues an installation that has failed, with the same founders. */}}
-    {{- with and $unfinished (or $live.KVD_PERMIT_FOUNDERS $plan.KVD_FOUNDERS) }}
+    {{- with and $unfinished $live.KVD_PERMIT_FOUNDERS }}
       {{- $count := len (splitList "," .) }}
       {{- if lt $members $count }}{{ fail (printf $otherSize $count) }}{{ end }}
       {{- $founders = include "kvd.initialCluster"

@@ -10,7 +10,7 @@
 
 {{/*
 The credentials with which pods change the members. They are variables and not flags, so that the
-script can withhold them, and so that an image of 0.3, which cannot join, still starts.
+script can withhold them.
 */}}
 {{- define "kvd.joinVariables" -}}
 {{- $join := .Values.join | default dict }}

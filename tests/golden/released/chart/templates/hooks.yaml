@@ -74,7 +74,7 @@ data:
   # Keeps a pod that is about to go from joining again.
   KVD_KEEP_MEMBERS: {{ int .Values.members | quote }}
   KVD_KEEP_REPLICAS: {{ int .Values.replicas | quote }}
-  # For the chart of 0.4.0, and for an installation that finds the volumes of this one.
+  # For an installation that finds the volumes of this one.
   {{- include "kvd.sizes" . | nindent 2 }}
   KVD_RESTORED: {{ and (include "kvd.restoreSource" .) (include "kvd.token" .) | quote }}
   KVD_BEGUN: {{ quote $founding.permit }}

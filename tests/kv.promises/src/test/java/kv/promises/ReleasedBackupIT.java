@@ -72,6 +72,14 @@ class ReleasedBackupIT {
         assertRestored(name, List.of(), "--to-revision=" + earlier);
     }
 
+    /// Since 0.11.0, log pieces without entries show that the cluster was idle.
+    @Test
+    void backupWithIdleTimesIsRestored() throws IOException {
+        String name = "backup/5baf8582/idle";
+        long earlier = ServedState.recorded(name).revision() - ServedState.OLD_AGE_REVISIONS;
+        assertRestored(name, List.of(), "--to-revision=" + earlier);
+    }
+
     /// @param access the flags for reading the backup
     /// @param earlier the flag that selects the moment of [ServedState#old]
     private void assertRestored(String name, List<String> access, String earlier)

@@ -25,7 +25,8 @@ class ReleasedDataIT {
 
     static List<String> directories() {
         return allDirectories().stream()
-                .filter(name -> !ReleasedFeaturesIT.DIRECTORIES.contains(name)).toList();
+                .filter(name -> !ReleasedFeaturesIT.DIRECTORIES.contains(name))
+                .filter(name -> !ReleasedRestoreIT.DIRECTORIES.contains(name)).toList();
     }
 
     @ParameterizedTest

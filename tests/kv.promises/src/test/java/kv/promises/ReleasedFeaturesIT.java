@@ -111,14 +111,14 @@ class ReleasedFeaturesIT {
                 Map.of("name", name, "password", password));
     }
 
-    private static String token(URI url, String name, String password) throws Exception {
+    static String token(URI url, String name, String password) throws Exception {
         HttpResponse<String> response = login(url, name, password);
         assertEquals(200, response.statusCode(), name + ": " + response.body());
         return HttpRequests.json(response).get("token").getAsString();
     }
 
     /// Returns the HTTP status of a call for one key.
-    private static int statusOfKeyCall(URI url, String token, String call, String key)
+    static int statusOfKeyCall(URI url, String token, String call, String key)
             throws Exception {
         Map<String, String> fields =
                 Map.of("key", Base64.getEncoder().encodeToString(key.getBytes(UTF_8)));
