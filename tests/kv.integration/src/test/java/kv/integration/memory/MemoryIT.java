@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.Status;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,10 +71,9 @@ class MemoryIT {
             calls = new CostliestCalls(members);
             crowd = clients;
             peak = samples;
-            try {
+            // Not finally: a failed start kills all members, and their end must not hide its cause.
+            try (Closeable _ = cluster::requireAlive) {
                 run();
-            } finally {
-                cluster.requireAlive();
             }
             System.out.printf("peak memory: %d of %d MiB, %d processors, seed %d%n",
                     peak.overallBytes() >> 20, LIMIT_MEGABYTES, PROCESSOR_COUNT, SEED);
