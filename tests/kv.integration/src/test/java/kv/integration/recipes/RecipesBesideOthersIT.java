@@ -135,14 +135,24 @@ class RecipesBesideOthersIT {
         }
     }
 
-    /// The hold after the snapshot uses the lease of the one before it again.
+    /// Saves a snapshot during one hold, and returns the next hold, which has the same lease. A
+    /// lock gives up its lease after a slow request, so this may take several tries.
+    private Hold holdWithTheSavedLease(Lock lock) throws Exception {
+        while (true) {
+            Hold saved = lock.acquire(LONG);
+            server.saveSnapshot();
+            saved.close();
+            Hold next = lock.acquire(LONG);
+            if (next.leaseId() == saved.leaseId()) {
+                return next;
+            }
+            next.close();
+        }
+    }
+
     @Test
     void aReleasedKeyThatARestoreBringsBackGoesAgain() throws Exception {
-        var lock = new Lock(client, "name", LONG);
-        Hold first = lock.acquire(LONG);
-        server.saveSnapshot();
-        first.close();
-        try (Hold second = lock.acquire(LONG)) {
+        try (Hold second = holdWithTheSavedLease(new Lock(client, "name", LONG))) {
             server.restore(Servers.Processes.BUMP);
             assertTrue(second.awaitEnd(LONG));
         }
