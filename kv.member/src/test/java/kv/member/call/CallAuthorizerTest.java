@@ -2,7 +2,9 @@ package kv.member.call;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -13,6 +15,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import kv.api.ErrorCode;
 import kv.api.KvException;
+import kv.api.method.MaintenanceMethods;
 import kv.api.pb.etcdserverpb.AlarmRequest;
 import kv.api.pb.etcdserverpb.AuthUserAddRequest;
 import kv.api.pb.etcdserverpb.LeaseLeasesRequest;
@@ -53,6 +56,7 @@ class CallAuthorizerTest {
         txn.end();
         store.publish();
         tokens.issue("ann", 2, "ann");
+        tokens.issue("root", 2, "root");
     }
 
     private static TrackedCall call(Map<String, String> metadata, MessageLite request) {
@@ -62,6 +66,18 @@ class CallAuthorizerTest {
 
     private static TrackedCall callOfAnn(MessageLite request) {
         return call(Map.of("token", "ann.1"), request);
+    }
+
+    private static TrackedCall snapshotCall(String token) {
+        return new TrackedCall(ClientCall.unlimited().with(Map.of("token", token)),
+                CallOrigin.CLIENT, MaintenanceMethods.SNAPSHOT.fullName(), null, Clock.SYSTEM,
+                CallTrace.NONE);
+    }
+
+    private boolean isRoot(String token) {
+        TrackedCall call = call(Map.of("token", token), PutRequest.getDefaultInstance());
+        authorizer.identify(call);
+        return authorizer.isLoggedInAsRoot(call);
     }
 
     private void assertRefused(ErrorCode code, TrackedCall call) {
@@ -77,6 +93,19 @@ class CallAuthorizerTest {
             authorizer.check(callOfAnn(request));
             assertRefused(ErrorCode.USER_EMPTY, call(Map.of(), request));
         }
+    }
+
+    @Test
+    void aSnapshotNeedsTheRoleRoot() {
+        authorizer.check(snapshotCall("root.1"));
+        assertRefused(ErrorCode.PERMISSION_DENIED, snapshotCall("ann.1"));
+    }
+
+    @Test
+    void onlyAValidLoginOfRootCountsAsRoot() {
+        assertTrue(isRoot("root.1"));
+        assertFalse(isRoot("ann.1"));
+        assertFalse(isRoot("forged.1"));
     }
 
     /// `PermissionMatrixTest` shows that the lease service refuses these calls.
