@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import kv.api.pb.etcdserverpb.Compare;
 import kv.api.pb.etcdserverpb.PutRequest;
 import kv.api.pb.etcdserverpb.RangeRequest;
+import kv.api.pb.etcdserverpb.RangeResponse;
 import kv.api.pb.etcdserverpb.RequestOp;
 import kv.api.pb.etcdserverpb.TxnRequest;
 import kv.api.pb.etcdserverpb.TxnResponse;
@@ -39,6 +40,7 @@ final class LastingClients implements AutoCloseable {
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicLong reloads = new AtomicLong();
     private volatile KeyValue watched = KeyValue.getDefaultInstance();
+    private volatile long watchedRevision;
     private volatile boolean running = true;
 
     LastingClients(URI member) {
@@ -77,13 +79,15 @@ final class LastingClients implements AutoCloseable {
     /// Resumes after the last event, and reads the key again only after `compacted`.
     private void watch() {
         var compacted = new CompletableFuture<Boolean>();
-        long start = watched.getModRevision() + 1;
         rpc.<WatchRequest, WatchResponse>stream("etcdserverpb.Watch/Watch",
                 new Events(compacted), WatchResponse.getDefaultInstance())
                 .onNext(WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.newBuilder()
-                        .setKey(KEY).setStartRevision(start)).build());
+                        .setKey(KEY).setStartRevision(watchedRevision + 1)).build());
         if (compacted.join()) {
-            watched = rpc.range(RangeRequest.newBuilder().setKey(KEY)).getKvs(0);
+            RangeResponse read = rpc.range(RangeRequest.newBuilder().setKey(KEY));
+            watched = read.getKvs(0);
+            // Until the next put, the key's own revision is a compacted one.
+            watchedRevision = read.getHeader().getRevision();
             reloads.incrementAndGet();
         }
     }
@@ -103,6 +107,7 @@ final class LastingClients implements AutoCloseable {
                     faults.add("the watcher got " + event.getKv() + " after " + watched);
                 }
                 watched = event.getKv();
+                watchedRevision = watched.getModRevision();
             }
             if (response.getCompactRevision() > 0) {
                 compacted.complete(true);
