@@ -18,7 +18,7 @@ import kv.transport.netty.Tally;
 ///
 /// Whatever the connection holds without a reservation counts in the memory for unread requests:
 /// header fields, queued requests, and the beginning of a request that waits. Reads are small until
-/// there is a reservation, so a request of the usual kind waits without being counted.
+/// the memory is granted, so a request of the usual kind waits without being counted.
 final class RequestMemory extends ChannelInboundHandlerAdapter {
 
     private static final System.Logger LOG = System.getLogger(RequestMemory.class.getName());
@@ -115,13 +115,15 @@ final class RequestMemory extends ChannelInboundHandlerAdapter {
     private void reserve(long bytes) {
         Reservation made = requests.reservation(this);
         arrivingReservation = made;
-        limitReads(false);
         stallTimer =
                 ctx.executor().scheduleWithFixedDelay(this::checkStall, 1, 1, TimeUnit.SECONDS);
-        if (!made.tryGrow(bytes)) {
+        if (made.tryGrow(bytes)) {
+            limitReads(false);
+        } else {
             setWaiting(true);
             made.await(bytes, ctx.executor(), () -> {
                 if (arrivingReservation == made) {
+                    limitReads(false);
                     setWaiting(false);
                     whenGranted.run();
                 }

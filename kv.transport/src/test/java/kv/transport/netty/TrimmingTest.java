@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.FixedLengthFrameDecoder;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class TrimmingTest {
@@ -25,5 +26,19 @@ class TrimmingTest {
         ByteBuf second = channel.readInbound();
         assertEquals(7, second.readByte());
         second.release();
+    }
+
+    @Test
+    void aClosedChannelGivesUpItsBytesBeforeTheNextTask() {
+        var decoder = new FixedLengthFrameDecoder(FRAME_BYTES);
+        var channel = new EmbeddedChannel(new Trimming(decoder), decoder);
+        ByteBuf read = Unpooled.wrappedBuffer(new byte[FRAME_BYTES - 1]);
+        channel.writeInbound(read);
+        assertEquals(1, read.refCnt());
+
+        var references = new AtomicInteger(-1);
+        channel.closeFuture().addListener(closed -> references.set(read.refCnt()));
+        channel.close();
+        assertEquals(0, references.get());
     }
 }

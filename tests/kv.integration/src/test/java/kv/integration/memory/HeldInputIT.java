@@ -1,5 +1,6 @@
 package kv.integration.memory;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -85,6 +86,16 @@ class HeldInputIT {
         sockets.clear();
     }
 
+    /// The member finds all the ends at once, and then reads all that the clients have sent.
+    private void disconnectInOneTurn() throws IOException {
+        member.process().signal("STOP");
+        try {
+            disconnect();
+        } finally {
+            member.process().signal("CONT");
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     void aMemberServesBesideHeldInput(HeldInput input) throws IOException {
@@ -161,10 +172,11 @@ class HeldInputIT {
     private void assertServes() throws IOException {
         try {
             put(1);
-            disconnect();
+            disconnectInOneTurn();
             member.process().await("the input is released", () -> used("unread") == 0
                     && used("requests") == 0 && used("responses") == 0);
             put(1_000_000);
+            assertFalse(member.log().contains("OutOfMemoryError"), member.process()::tail);
         } finally {
             assertTrue(member.isRunning(), member.process()::tail);
         }
