@@ -75,7 +75,7 @@ class ReleasedBackupIT {
     /// Since 0.11.0, log pieces without entries show that the cluster was idle.
     @Test
     void backupWithIdleTimesIsRestored() throws IOException {
-        String name = "backup/5baf8582/idle";
+        String name = "backup/f3695d12/idle";
         long earlier = ServedState.recorded(name).revision() - ServedState.OLD_AGE_REVISIONS;
         assertRestored(name, List.of(), "--to-revision=" + earlier);
     }

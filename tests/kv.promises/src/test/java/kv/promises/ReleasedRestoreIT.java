@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class ReleasedRestoreIT {
 
-    private static final String PENDING = "data/5baf8582/rocksdb-pending";
-    private static final String RESTORED = "data/5baf8582/rocksdb-restored";
+    private static final String PENDING = "data/f3695d12/rocksdb-pending";
+    private static final String RESTORED = "data/f3695d12/rocksdb-restored";
 
     /// The recorded data directories that this class tests, so that [ReleasedDataIT] can skip them.
     static final Set<String> DIRECTORIES = Set.of(PENDING, RESTORED);
